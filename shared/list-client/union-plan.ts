@@ -1,7 +1,8 @@
 /** Builds the union commands that merge an old copy's unseen changes into the list (see list/union.ts). */
-import { CONFLICT_LEVEL, LIMITS, PAST_LEVEL } from '../limits.ts'
+import { CONDITION_LEVEL, CONFLICT_LEVEL, LIMITS, PAST_LEVEL } from '../limits.ts'
 import { sessionOf } from '../list/commands.ts'
-import type { CommandId, CommandResult } from '../list/commands.ts'
+import type { CommandId, CommandResult, ItemId } from '../list/commands.ts'
+import { conditionOf } from '../list/conditions.ts'
 import type { Conflict, Conflicts, RecordedConflict } from '../list/conflicts.ts'
 import type { LinkHistory } from '../list/replacement.ts'
 import type { UnionOrder } from '../list/union-order.ts'
@@ -62,8 +63,9 @@ export function unionOf(
     now.level < PAST_LEVEL
       ? untimed
       : untimed.flatMap((one) => withEarlierTexts(one, old, now)).map((one) => withTime(one, old))
+  const guarded = level < CONDITION_LEVEL ? timed : withTextConditions(timed, now)
   const { commands, sessions: reissued } =
-    successor === undefined ? { commands: timed, sessions: [] } : reissue(timed, list)
+    successor === undefined ? { commands: guarded, sessions: [] } : reissue(guarded, list)
 
   const retakes = person === undefined ? [] : lostTakes(conflicts, now.agreed, person)
   const found = new Map(
@@ -108,7 +110,9 @@ export function packUnion(
   forgottenAt: number | null = null,
 ): readonly Uint8Array[] {
   return splitIntoParts(contents).map(({ sessions, commands, order, open, closed }, at, parts) => {
-    const conflicts = open.length + closed.length > 0 && { conflicts: { open, closed } }
+    // Conditions need level 5. A leader of 1.2.0 raises the list only for this field, which may be empty.
+    const hasConditions = commands.some(([, command]) => command.if !== undefined)
+    const conflicts = (open.length + closed.length > 0 || hasConditions) && { conflicts: { open, closed } }
     const part: UnionPart = {
       type: 'union',
       time,
@@ -120,6 +124,20 @@ export function packUnion(
       ...conflicts,
     }
     return packCommand({ ...part, ...(order && { order }) })
+  })
+}
+
+/**
+ * Makes the first edit of each item require the compared text (G9e). Its setter is not enough: the undo of a merging
+ * edit restores the setter that its author had seen, and leaves the words of concurrent edits.
+ */
+function withTextConditions(commands: readonly IdentifiedCommand[], now: CopiedState): readonly IdentifiedCommand[] {
+  const guarded = new Set<ItemId>()
+  return commands.map(({ id, command }) => {
+    const slot = command.type === 'edit' && !guarded.has(command.id) ? now.agreed.order.find(command.id) : null
+    if (slot === null) return { id, command }
+    guarded.add(slot.item.id)
+    return { id, command: { ...command, if: [conditionOf({ ...slot.item, done: false })] } }
   })
 }
 

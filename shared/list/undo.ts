@@ -2,6 +2,7 @@
 import { unreachable } from '../assert.ts'
 import { COMMANDS } from './commands.ts'
 import type { Back, Command, CommandId } from './commands.ts'
+import { conditionOf } from './conditions.ts'
 import type { List } from './list.ts'
 import type { Slot } from './order.ts'
 import { headingOf, movementOf, startsSection } from './sections.ts'
@@ -21,7 +22,8 @@ export function inverse(before: List, command: Command, id: CommandId): Command 
     case 'clear':
       return null
     case 'add':
-      return { type: 'delete', id, untouched: true }
+      // The undo of a merging edit restores a setter that hides other users' words, so the text must match too.
+      return { type: 'delete', id, untouched: true, if: [conditionOf({ id, text: command.text, done: false })] }
     case 'rename':
       if (command.name === before.name) return null
       return { type: 'rename', name: before.name, back: { from: command.back?.to ?? id, to: before.namedBy } }

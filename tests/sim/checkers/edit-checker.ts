@@ -25,6 +25,10 @@ interface Edit {
   readonly after: Set<CommandId>
   /** False if no member was seen applying the edit. It may still take effect, from the uncommitted end of a log. */
   isObserved: boolean
+  /** True if a member was seen refusing the edit. */
+  isRefused: boolean
+  /** The merging edits and their undos that together left this edit's text as it was. */
+  readonly outlasted: Set<CommandId>
   isAgreed: boolean
   isDestroyed: boolean
 }
@@ -45,6 +49,8 @@ export class EditChecker extends HistoryChecker {
       item,
       after: new Set<CommandId>(),
       isObserved: false,
+      isRefused: false,
+      outlasted: new Set<CommandId>(),
       isAgreed: false,
       isDestroyed: false,
     }
@@ -55,11 +61,26 @@ export class EditChecker extends HistoryChecker {
   /** Records that a member applied a command. `replica` is null while the member replays its journal. */
   observe({ session, seq, result }: AppliedCommand, replica: ListReplica | null, isOnPage: boolean): void {
     const edit = this.#edits.get(commandId(session, seq))
-    if (edit === undefined || !result.ok) return
+    if (edit === undefined) return
+    edit.isRefused ||= !result.ok
+    if (!result.ok) return
     edit.isAgreed ||= isOnPage
     edit.isDestroyed = false
     edit.isObserved ||= replica !== null
-    if (replica !== null) this.#order(edit, replica)
+    if (replica === null) return
+    this.#order(edit, replica)
+    this.#recordOutlasted(edit, replica)
+  }
+
+  /** The undo of a merging edit may bring back the text of an edit that its author never saw. */
+  #recordOutlasted({ id, command, after }: Edit, { agreed }: ListReplica): void {
+    if (command.type !== 'edit' || command.was === undefined || command.back === undefined) return
+    const text = agreed.order.find(command.id)?.item.text
+    if (text === command.text) return
+    for (const other of this.#of(command.id)) {
+      if (!after.has(other.id) || other.command.type !== 'edit' || other.command.text !== text) continue
+      other.outlasted.add(id).add(command.back.from)
+    }
   }
 
   show(person: string, conflicts: readonly Conflict[]): void {
@@ -142,8 +163,16 @@ export class EditChecker extends HistoryChecker {
     const later = edits.filter(
       (other) => !alike.includes(other) && replaces(other.command, edit.command) && hasSeen(final, other.id),
     )
-    return later.some(({ after, isObserved }) => !isObserved || alike.some(({ id }) => after.has(id)))
+    return later
+      .filter((other) => !edit.outlasted.has(other.id) && !isRefusedText(final, other))
+      .some(({ after, isObserved }) => !isObserved || alike.some(({ id }) => after.has(id)))
   }
+}
+
+/** True for an edit or a rename that was refused, and of which nothing shows that another cluster accepted it. */
+function isRefusedText(final: ListReplica, edit: Edit): boolean {
+  const isText = edit.command.type === 'edit' || edit.command.type === 'rename'
+  return isText && edit.isRefused && !edit.isObserved && !edit.isAgreed && !holds(final, edit)
 }
 
 function hasSeen(replica: ListReplica, id: CommandId): boolean {
