@@ -29,8 +29,10 @@ export class History {
   #clock = 0
   readonly #open = new Map<string, { readonly asked: ListCall; readonly called: number }>()
   readonly #completed: (ListOperation & { readonly id: string })[] = []
+  readonly #renames = new Set<string>()
 
   recordCall(id: string, command: Command): void {
+    if (command.type === 'rename') this.#renames.add(id)
     this.#open.set(id, { asked: { id, command }, called: ++this.#clock })
   }
 
@@ -70,7 +72,8 @@ export class History {
         const { id, command } = history[i]!.input
         return command.type === 'look' ? command.at + 0.5 : indexOf(id)
       }
-      const found = subject === NAME ? linearize(NAME_MODEL, history, rankOf) : linearize(ITEM_MODEL, history, rankOf)
+      const found =
+        subject === NAME ? linearize(nameModel(this.#renames), history, rankOf) : linearize(ITEM_MODEL, history, rankOf)
       if (found.is !== 'found') return describe(subject, history, found)
     }
     return null
@@ -108,13 +111,19 @@ interface KnownItem {
   readonly holder: string | null
   readonly deleted: boolean
   readonly heading: boolean
+  /** The edit that set the text. Absent before the first. */
+  readonly setter?: string
 }
+
+const CHANGED: CommandResult = { ok: false, reason: 'changed' }
 
 /** A sequential model of one item. It does not cover the order of items. */
 export const ITEM_MODEL: Model<KnownItem | null, ListCall, CommandResult | SeenValue> = {
   initial: null,
   keyOf: (item) =>
-    item === null ? '' : `${item.revision} ${item.done} ${item.holder} ${item.deleted} ${item.heading} ${item.text}`,
+    item === null
+      ? ''
+      : `${item.revision} ${item.done} ${item.holder} ${item.deleted} ${item.heading} ${item.setter} ${item.text}`,
   isSame: (one, other) => JSON.stringify(one) === JSON.stringify(other),
   step(item, { id, command }) {
     if (command.type === 'look') return { state: item, output: { seen: item?.deleted === true ? null : seenOf(item) } }
@@ -142,30 +151,45 @@ export const ITEM_MODEL: Model<KnownItem | null, ListCall, CommandResult | SeenV
       return changed(command.heading === item.heading ? {} : { heading: command.heading, done: false, holder: null })
     }
     const isTickOrTake = (command.type === 'check' && command.done) || (command.type === 'take' && command.taken)
-    if (item.heading && isTickOrTake) return { state: item, output: { ok: false, reason: 'changed' } }
+    if (item.heading && isTickOrTake) return { state: item, output: CHANGED }
     if (command.type === 'check') return changed({ done: command.done })
     if (command.type === 'take') {
       const isSeen = item.holder === command.from
       if (!command.taken) return changed({ holder: isSeen ? null : item.holder })
-      return item.holder === null || isSeen
-        ? changed({ holder: id })
-        : { state: item, output: { ok: false, reason: 'changed' } }
+      return item.holder === null || isSeen ? changed({ holder: id }) : { state: item, output: CHANGED }
     }
     if (command.type !== 'edit') return changed({})
     const { text, isConflict } = edited(item, command)
-    return text === item.text ? changed({}) : changed({ text, revision: item.revision + 1 }, isConflict)
+    const { back, was } = command
+    const guardHolds = back?.from === (item.setter ?? item.id)
+    if (back !== undefined && (was === undefined ? !guardHolds : isConflict)) return { state: item, output: CHANGED }
+    const setter = guardHolds ? (back.to ?? id) : id
+    if (text === item.text) return changed(guardHolds ? { setter } : {})
+    return changed({ text, revision: item.revision + 1, setter }, isConflict && back === undefined)
   },
 }
 
-/** A sequential model of the list's name: every rename succeeds, and only reads observe it. */
-const NAME_MODEL: Model<string, ListCall, CommandResult | SeenValue> = {
-  initial: FIRST_NAME,
-  keyOf: (name) => name,
-  isSame: (one, other) => JSON.stringify(one) === JSON.stringify(other),
-  step: (name, { command }) =>
-    command.type === 'rename'
-      ? { state: command.name, output: { ok: true, id: null, revision: null, overwrote: false } }
-      : { state: name, output: { seen: name } },
+interface KnownName {
+  readonly name: string
+  /** Null for the command that created the list. */
+  readonly setter: string | null
+}
+
+/** A sequential model of the list's name. `renames`: the ids of all renames since the list was created. */
+function nameModel(renames: ReadonlySet<string>): Model<KnownName, ListCall, CommandResult | SeenValue> {
+  const setterOf = (id: string): string | null => (renames.has(id) ? id : null)
+  return {
+    initial: { name: FIRST_NAME, setter: null },
+    keyOf: ({ name, setter }) => `${setter} ${name}`,
+    isSame: (one, other) => JSON.stringify(one) === JSON.stringify(other),
+    step(known, { id, command }) {
+      if (command.type !== 'rename') return { state: known, output: { seen: known.name } }
+      const { name, back } = command
+      if (back !== undefined && setterOf(back.from) !== known.setter) return { state: known, output: CHANGED }
+      const state = name === known.name && back === undefined ? known : { name, setter: setterOf(back?.to ?? id) }
+      return { state, output: { ok: true, id: null, revision: null, overwrote: false } }
+    },
+  }
 }
 
 /** The fields of an item that a read observes. */

@@ -19,6 +19,8 @@ export class Clients {
   readonly #items: string[] = []
   #count = 0
   readonly history = new History()
+  /** Gives a command the form in which its page submits it. */
+  prepare = (_page: SimPage, command: Command, _isRandom: boolean): Command => command
 
   constructor(simulation: Simulation, oracle: Oracle) {
     this.#simulation = simulation
@@ -51,7 +53,7 @@ export class Clients {
       if (client === null) return
       const { proposals, replica } = client
       const [session, seq] = [proposals.session, proposals.nextSeq]
-      const command = given ?? this.#timed(replica, this.#command(replica))
+      const command = this.prepare(page, given ?? this.#timed(replica, this.#command(replica)), given === undefined)
       const bytes = packCommand(command)
       this.history.recordCall(commandId(session, seq), command)
       this.#oracle.submitted(session, seq, bytes)

@@ -20,6 +20,7 @@ import { ROOM_TIMER_MUTANTS } from '../sim/room-timers-mutants.ts'
 import { OLDER_AUTOPILOT, ROOM_UPGRADE_MUTANTS } from '../sim/room-upgrade-mutants.ts'
 import { SECTION_MUTANTS } from '../sim/sections-mutants.ts'
 import { SUBSCRIBER_MUTANTS } from '../sim/subscribers-mutants.ts'
+import { NO_TEXT_CONDITIONS, TEXT_MUTANTS } from '../sim/text-mutants.ts'
 import { KEPT_ROOMS } from './kept-rooms.ts'
 import { MUTANTS } from './list.ts'
 import type { Mutant, Patch } from './mutant.ts'
@@ -52,6 +53,7 @@ const TABLES: Readonly<Record<string, readonly Row[]>> = {
   'sim/room-upgrade-mutants': [...ROOM_UPGRADE_MUTANTS, ['the autopilot of 1.1.6', OLDER_AUTOPILOT]],
   'sim/sections-mutants': SECTION_MUTANTS,
   'sim/subscribers-mutants': SUBSCRIBER_MUTANTS,
+  'sim/text-mutants': [...TEXT_MUTANTS, ['G9e: a union does not require the compared text', NO_TEXT_CONDITIONS]],
 }
 
 /** Names are unique. A listed mutant keeps its name, and any other begins with its table's file. */

@@ -42,6 +42,8 @@ export const FILES = {
   storedLog: 'shared/supervisor/stored-log.ts',
   newCluster: 'shared/recovery/new-cluster.ts',
   diff: 'shared/list-client/diff.ts',
+  guards: 'shared/list/guards.ts',
+  ownVersions: 'client/state/own-versions.ts',
   unionPlan: 'shared/list-client/union-plan.ts',
   supervisor: 'shared/supervisor/supervisor.ts',
   reconciler: 'shared/recovery/reconciler.ts',

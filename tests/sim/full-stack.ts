@@ -16,7 +16,7 @@ interface Shard {
 /** Minimum average number of steps per run, because runs in which little happens prove little. */
 const EVENTS_MIN = { bare: 5_000, whole: 1_800 }
 
-/** About three full-stack runs in ten reach L13, so a shard of this many seeds must. */
+/** About three full-stack runs in ten reach L13, and more refuse a text, so a shard of this many seeds must. */
 const L13_SEEDS = 20
 
 /** Tests the full-stack simulation: tabs, encoding, disks and the list. */
@@ -39,19 +39,20 @@ function testSeeds(
   kind: 'bare' | 'whole',
   { part, of }: Shard,
   command: string,
-  run: (seed: number) => Promise<RunResult & { readonly hiddenTransfers?: number }>,
+  run: (seed: number) => Promise<RunResult & { readonly hiddenTransfers?: number; readonly offers?: number }>,
 ): void {
   const [from, to] = [part - 1, part].map((parts) => Math.ceil((parts * COUNTS[kind]) / of)) as [number, number]
-  let [seeds, events, transfers] = [0, 0, 0]
+  let [seeds, events, transfers, offered] = [0, 0, 0, 0]
   for (let first = from + 1; first <= to; first += BATCH) {
     const last = Math.min(first + BATCH - 1, to)
     test(`all invariants hold in the simulation runs of seeds ${first} to ${last}`, async () => {
       const broken: string[] = []
       for (let seed = first; seed <= last; seed++) {
-        const { violation, steps, hiddenTransfers = 0 } = await run(seed)
+        const { violation, steps, hiddenTransfers = 0, offers = 0 } = await run(seed)
         seeds++
         events += steps
         transfers += hiddenTransfers
+        offered += offers
         if (violation !== null) broken.push(`${command} --seed ${seed}: ${violation.invariant}: ${violation.detail}`)
       }
       expect(broken).toEqual([])
@@ -66,6 +67,10 @@ function testSeeds(
   if (kind === 'whole' && to - from >= L13_SEEDS) {
     test('L13: in some full-stack run of the shard, the leader of a hidden browser transfers leadership', () => {
       expect(transfers).toBeGreaterThan(0)
+    })
+
+    test('C39: in some full-stack run of the shard, a text is refused and offered', () => {
+      expect(offered).toBeGreaterThan(0)
     })
   }
 }

@@ -18,6 +18,7 @@ interface SearchResult {
   readonly borrowed: number
   readonly sectionCommands: number
   readonly hiddenTransfers: number
+  readonly offers: number
 }
 
 /** Runs `count` seeds, starting at `first`. With `stopsAtFirst`, stops at the first violation. */
@@ -31,7 +32,7 @@ export async function searchQuorumLossSeeds(
   const { runQuorumLossSeed: runPartedSeed } = await buildWithMutant<typeof Parted>(ENTRY, patches)
   const broken: string[] = []
   let [clusters, survivors, steps, unions, listed, borrowed, sectionCommands] = [0, 0, 0, 0, 0, 0, 0]
-  let hiddenTransfers = 0
+  let [hiddenTransfers, offers] = [0, 0]
   for (let seed = first; seed < first + count; seed++) {
     const result = await runPartedSeed({ seed, ...options })
     clusters += result.clusters
@@ -41,11 +42,12 @@ export async function searchQuorumLossSeeds(
     listed += result.listed
     borrowed += result.borrowed
     sectionCommands += result.sectionCommands ?? 0
+    offers += result.offers ?? 0
     hiddenTransfers += result.hiddenTransfers ?? 0
     if (result.violation !== null) {
       broken.push(`seed ${seed}: ${result.violation.invariant}: ${result.violation.detail}`)
     }
     if (stopsAtFirst && broken.length > 0) break
   }
-  return { broken, clusters, survivors, steps, unions, listed, borrowed, sectionCommands, hiddenTransfers }
+  return { broken, clusters, survivors, steps, unions, listed, borrowed, sectionCommands, hiddenTransfers, offers }
 }

@@ -165,12 +165,13 @@ export class CheckedBrowsers extends Browsers {
   protected override load(page: SimPage): void {
     this.#hadLowLevel ||= page.options.replication.levels.max < CONFLICT_LEVEL
     const applied = (command: AppliedCommand): void => this.applied(page, command)
-    const watch = { ...this.goesOn, applied, transition: page.observe }
+    const watch = { ...this.goesOn, ...this.authors.eventsOf(page), applied, transition: page.observe }
     this.openList(page, (changed) => ListClient.open(page.options, changed, watch, this.link))
   }
 
   protected applied(page: SimPage, command: AppliedCommand): void {
     this.truth.applied(command)
+    this.authors.handleApplied(page, command)
     this.truth.observe(command, replicaOf(page), page.home.isKeeper !== true)
     const id = commandId(command.session, command.seq)
     if (command.command.type !== 'skip') this.order.applied(id, command.index, page.client?.host.cluster)

@@ -95,7 +95,16 @@ export async function runEncryptedSeed({
   const { simulation, clusters, unions, borrowed, restored, truth, server, agreement } = deployment
   const counts = { clusters, unions, borrowed, restored, survivors: truth.required.length, listed: truth.listed }
   const { violation, steps } = simulation
-  return { seed, violation, steps, ...counts, grants: server.grants, reads: agreement.reads, presses: users.presses }
+  return {
+    seed,
+    violation,
+    steps,
+    ...counts,
+    grants: server.grants,
+    reads: agreement.reads,
+    presses: users.presses,
+    offers: deployment.authors.offers,
+  }
 }
 
 /** A new phone edits offline. A kept list needs no other tab for that. */

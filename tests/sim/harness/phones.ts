@@ -28,7 +28,7 @@ export function phoneAmong(browsers: Browsers): Phone {
     machine,
     open: () => browsers.open(machine, tab),
     setOnline: switchOf(browsers.network, machine),
-    submit: (page, command) => void submit(browsers, page, page.client!, command),
+    submit: (page, command) => void submit(browsers, page, page.client!, browsers.authors.prepare(page, command)),
   }
 }
 

@@ -1,5 +1,6 @@
 /** Runs one seed of the full-stack simulation: a fault phase, the liveness check, and offline stretches. */
 import { FaultInjector } from './fault-injector.ts'
+import { GuardedCluster } from './guarded-cluster.ts'
 import { checkLiveness } from './liveness-check.ts'
 import { OfflineStretches } from './offline-stretches.ts'
 import { phoneInCluster } from './phones.ts'
@@ -55,6 +56,8 @@ export interface FullStackResult extends RunResult {
   readonly tolerated: Violation | null
   /** Leadership transfers away from a hidden browser (L13). */
   readonly hiddenTransfers: number
+  /** Refused texts that had to be offered. */
+  readonly offers: number
   /** With `hasSections`, how many commands of each kind took effect. */
   readonly effects?: EffectChecker['counts']
 }
@@ -96,7 +99,7 @@ export async function runSeed({
     injector.visibility.observe(one, page)
     transition?.(one, page, now)
   }
-  const cluster = new Cluster(simulation, { ...profile, reportsVisibility }, observe, surround)
+  const cluster = new GuardedCluster(simulation, { ...profile, reportsVisibility }, observe, surround)
   const injector = new FaultInjector(cluster)
   void cluster.createList(cluster.newMachine())
   injector.plan(faults)
@@ -121,6 +124,7 @@ export async function runSeed({
     reigns: invariants.electionCount,
     answered: oracle.answered,
     hiddenTransfers: injector.visibility.transfers,
+    offers: cluster.authors.offers,
     ...(effects && { effects: effects.counts }),
   }
 }

@@ -1,5 +1,7 @@
 /** Simulated browsers whose list may split into several clusters. Each cluster has its own safety checker. */
 import type { NodeId } from '../../../shared/host/ports.ts'
+import type { PendingCommand } from '../../../shared/host/proposals.ts'
+import type { CommandResult } from '../../../shared/list/commands.ts'
 import { createListNode } from '../../../shared/list-client/create-list.ts'
 import { conflictsIn } from '../../../shared/list-client/conflicts.ts'
 import type { AppliedCommand } from '../../../shared/list-client/applied-reporter.ts'
@@ -18,6 +20,7 @@ import type { Profile } from '../../../shared/sim/parameters.ts'
 import type { Storage } from '../../../shared/sim/storage.ts'
 import type { Simulation } from '../../../shared/sim/simulation.ts'
 import { splitRecords } from '../../../shared/supervisor/records.ts'
+import { Authors } from '../checkers/authors.ts'
 import { VisibilityChecker } from './visibility-checker.ts'
 import { HistoryChecker } from './edit-checker.ts'
 
@@ -33,6 +36,7 @@ export class Browsers implements PageOwner {
   readonly truth = new HistoryChecker()
   readonly sights = new VisibilityChecker(this)
   readonly order: OrderChecker
+  readonly authors: Authors
   readonly machines: SimMachine[] = []
   transition: PageOwner['transition'] = undefined
   pastLevel: PageOwner['pastLevel'] = undefined
@@ -65,6 +69,7 @@ export class Browsers implements PageOwner {
   ) {
     this.simulation = simulation
     this.order = new OrderChecker(simulation)
+    this.authors = new Authors(simulation)
     this.profile = profile
     this.settings = profile.settings
     this.prng = {
@@ -280,7 +285,9 @@ export class Browsers implements PageOwner {
 
   commandStored(_session: string, _seq: number, _bytes: Uint8Array): void {}
 
-  settled(): void {}
+  settled(page: SimPage, command: PendingCommand, result: CommandResult): void {
+    this.authors.handleResult(page, command, result)
+  }
 
   changed(page: SimPage, nodes: readonly RaftNode[]): void {
     for (const [cluster, invariants] of this.#invariants) {
@@ -289,6 +296,7 @@ export class Browsers implements PageOwner {
     }
     this.sights.check()
     this.order.checkShown(page)
+    this.authors.check(page)
   }
 
   stepped(page: SimPage, before: RaftNode | null, after: RaftNode): void {

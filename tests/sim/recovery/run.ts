@@ -41,6 +41,8 @@ export interface QuorumLossResult extends Pick<RunResult, 'seed' | 'violation' |
   readonly borrowed: number
   /** Number of commands of level 6 that pages applied, not counting additions and moves of items. */
   readonly sectionCommands?: number
+  /** Refused texts that had to be offered. */
+  readonly offers?: number
   /** Leadership transfers away from a hidden browser (L13). */
   readonly hiddenTransfers?: number
 }
@@ -90,8 +92,9 @@ export async function runQuorumLossSeed({
   const { violation, steps } = simulation
   const { clusters, unions, restored, borrowed, truth } = browsers
   const counts = { survivors: truth.required.length, listed: truth.listed, sectionCommands: truth.sections.commands }
+  const { offers } = browsers.authors
   const hiddenTransfers = visibility?.transfers ?? 0
-  return { seed, violation, steps, clusters, unions, restored, borrowed, hiddenTransfers, ...counts }
+  return { seed, violation, steps, clusters, unions, restored, borrowed, hiddenTransfers, offers, ...counts }
 }
 
 /** Schedules the faults that hide tabs, until `end`. */

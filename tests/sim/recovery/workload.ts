@@ -4,7 +4,7 @@ import { pendingCommands } from '../../../shared/list-client/pending-commands.ts
 import { CONDITION_LEVEL, TAKE_LEVEL } from '../../../shared/limits.ts'
 import { commandId, END, forLevel } from '../../../shared/list/commands.ts'
 import type { Command, CommandId } from '../../../shared/list/commands.ts'
-import { conditionOf } from '../../../shared/list/conditions.ts'
+import { conditionOf, withoutConditions } from '../../../shared/list/conditions.ts'
 import type { Item, List } from '../../../shared/list/list.ts'
 import { overlay } from '../../../shared/list/optimistic.ts'
 import { inverse } from '../../../shared/list/undo.ts'
@@ -41,10 +41,9 @@ export function edit(
     stacksOf.set(page, stacks)
     const roll = prng.below(12)
     const back = roll === 0 ? stacks.undo.pop() : roll === 1 ? stacks.redo.pop() : undefined
-    const command = forLevel(
-      level,
-      back ?? withCondition(choose(seen, level, prng, text), seen, client.replica.levels.max),
-    )
+    const { authors } = browsers
+    const wanted = back ?? authors.extended(withCondition(choose(seen, level, prng, text), seen))
+    const command = forBuild(client.replica.levels.max, authors.prepare(page, forLevel(level, wanted)))
     const undo = inverse(seen, command, submit(browsers, page, client, command))
     if (undo !== null) (back !== undefined && roll === 0 ? stacks.redo : stacks.undo).push(undo)
     if (back === undefined) stacks.redo.length = 0
@@ -74,13 +73,19 @@ export function randomCommand(seen: List, level: number, prng: Prng, text: strin
   if (kind === 1 && deleted.length > 0) return { type: 'restore', id: prng.pick(deleted) }
   const item = items.length === 0 ? null : prng.pick(items)
   if (item === null || kind < 10) return { type: 'add', after: prng.pick([END, null, item?.id ?? null]), text }
-  return changeOf(item, kind, prng.pick(items), text)
+  // Most edits go to the first item, so that they collide.
+  return changeOf(kind < 13 ? items[0]! : item, kind, prng.pick(items), text)
 }
 
 /** As the page does, makes deleting a done item conditional on its still being done with the same text (C30). */
-function withCondition(command: Command, seen: List, buildLevel: number): Command {
+function withCondition(command: Command, seen: List): Command {
   const item = command.type === 'delete' ? seen.order.find(command.id)?.item : undefined
-  return item?.done === true && buildLevel >= CONDITION_LEVEL ? { ...command, if: [conditionOf(item)] } : command
+  return item?.done === true ? { ...command, if: [conditionOf(item)] } : command
+}
+
+/** Builds below level 5 have no conditions. */
+function forBuild(buildLevel: number, command: Command): Command {
+  return buildLevel < CONDITION_LEVEL ? withoutConditions(command) : command
 }
 
 function changeOf(item: Item, kind: number, other: Item, text: string): Command {
@@ -105,7 +110,7 @@ export function resolveConflict(browsers: Browsers, page: SimPage, prng: Prng): 
       const item = wanted.type === 'edit' ? replica.agreed.order.find(wanted.id)?.item : undefined
       const newest =
         wanted.type !== 'edit' || item === undefined ? wanted : { ...wanted, revision: item.revision, was: item.text }
-      submit(browsers, page, client, newest)
+      submit(browsers, page, client, browsers.authors.prepare(page, newest))
     }
     void client.decide(conflict.id, isUsed)
   })

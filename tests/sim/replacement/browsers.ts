@@ -22,6 +22,7 @@ import { packCommand, unpackCommand } from '../../../shared/wire/commands.ts'
 import { keysOf } from '../../../shared/wire/keys.ts'
 import { createSecret } from '../../../shared/wire/share-link.ts'
 import { FIRST } from '../recovery/browsers.ts'
+import { Authors } from '../checkers/authors.ts'
 import { profileOf } from '../recovery/run.ts'
 
 export class LinkBrowsers implements PageOwner {
@@ -49,6 +50,7 @@ export class LinkBrowsers implements PageOwner {
     },
     updateLinks: () => this.#networks.forEach((network) => network.updateLinks()),
   }
+  readonly authors: Authors
   readonly #order: OrderChecker
   readonly #networks = new Map<string, Network>()
   /** The secrets that were generated to replace a link, as opposed to those of independent copies. */
@@ -61,6 +63,7 @@ export class LinkBrowsers implements PageOwner {
   constructor(seed: number, trace: Trace | null = null) {
     this.simulation = new Simulation({ seed, budget: 300_000, trace })
     this.#order = new OrderChecker(this.simulation)
+    this.authors = new Authors(this.simulation, 'Shopping')
     this.server = new SimMarkerServer(this.simulation)
     this.profile = { ...profileOf(seed), sessions: SESSIONS }
     this.settings = this.profile.settings
@@ -139,6 +142,7 @@ export class LinkBrowsers implements PageOwner {
     const record = { room: options.room, secret, name: '', visitedAt: 0, items: 0, pending: 0, agreedAt: null }
     const applied = (one: AppliedCommand): void => {
       this.events.applied?.(one)
+      this.authors.handleApplied(page, one)
       if (one.command.type === 'skip') return
       this.#order.applied(commandId(one.session, one.seq), one.index, `${secret} ${page.client?.host.cluster}`)
     }
@@ -147,7 +151,9 @@ export class LinkBrowsers implements PageOwner {
       (changed) =>
         options.registry
           .putList(record)
-          .then(() => ListClient.open(options, changed, { ...this.events, applied }, link)),
+          .then(() =>
+            ListClient.open(options, changed, { ...this.authors.eventsOf(page), ...this.events, applied }, link),
+          ),
       (client) => (page.client = client),
     )
     return tab
@@ -192,6 +198,7 @@ export class LinkBrowsers implements PageOwner {
 
   changed(page: SimPage): void {
     this.#order.checkShown(page)
+    this.authors.check(page)
     this.#order.awaitConsent(awaitingConsent(page))
     if (clientOf(page.seat)?.link.isReplaced === true && !this.#machinesAtReplacement.has(page)) {
       this.#machinesAtReplacement.set(page, this.machines.length)

@@ -28,7 +28,7 @@ async function run(browsers: LinkBrowsers): Promise<void> {
     machine,
     open: () => void browsers.open(machine, secret, tab),
     setOnline: (isOnline) => (isOnline ? reconnect?.() : void (reconnect = browsers.isolate(machine))),
-    submit: (page, command) => void browsers.submit(page, command),
+    submit: (page, command) => void browsers.submit(page, browsers.authors.prepare(page, command)),
   }
   const stretches = new OfflineStretches(phone)
   await stretches.begin()

@@ -24,6 +24,8 @@ export interface ReplacementResult {
   readonly edits: number
   readonly accepted: number
   readonly declined: number
+  /** Refused texts that had to be offered. */
+  readonly offers: number
 }
 
 const FAULT_PHASE_MS: Millis = 40_000
@@ -84,7 +86,7 @@ class ReplacementRun {
     const { steps, options } = simulation
     const violation = simulation.violation ?? (await runOfflineAcrossLinks(options.seed, options.trace))
     const counts = { links: browsers.parents.size, edits: browsers.durable.size, ...this.#invariants.answers }
-    return { seed: options.seed, violation, steps, ...counts }
+    return { seed: options.seed, violation, steps, offers: browsers.authors.offers, ...counts }
   }
 
   /** Chance alone rarely has one user replace the link while all others are away, although that is the usual case. */
@@ -128,7 +130,7 @@ class ReplacementRun {
       let item: ItemId | null = null
       if (command.type === 'delete') this.#invariants.deletedItems.add(command.id)
       void clientOf(tabs[0]!)
-        ?.submit(packCommand(command))
+        ?.submit(packCommand(browsers.authors.prepare(tabs[0]!.page!, command)))
         .then((result) => (item = result.ok ? result.id : null))
       await browsers.pass(3_000, () => item !== null)
       await this.#pass(300)
@@ -203,7 +205,10 @@ class ReplacementRun {
       return this.#browsers.add(tab, key, kind < 5 && items.length > 0 ? this.#prng.pick(items).id : null)
     }
     const { id, revision, text } = this.#prng.pick(items)
-    if (kind === 10) return void client.submit(packCommand({ type: 'rename', name: `name-${this.#prng.below(1e9)}` }))
+    const prepare = (command: Command): Command => this.#browsers.authors.prepare(tab.page!, command)
+    if (kind === 10) {
+      return void client.submit(packCommand(prepare({ type: 'rename', name: `name-${this.#prng.below(1e9)}` })))
+    }
     if (kind === 11) return void client.submit(packCommand({ type: 'move', id, after: null }))
     const command = this.#prng.pick(
       changesOf(id, revision, `${keyOf(text)} ${changes.length} ${personOn(machine.index)}`),
@@ -212,7 +217,7 @@ class ReplacementRun {
     const isRepeat =
       command.type !== 'edit' && changes.some((one) => one.command.type === command.type && one.command.id === id)
     this.#trace(tab, `changes ${keyOf(text)}: ${JSON.stringify(command)}`)
-    const { session, seq, result } = this.#browsers.submit(tab.page!, command)
+    const { session, seq, result } = this.#browsers.submit(tab.page!, prepare(command))
     const change = { machine, key: keyOf(text), command, session, seq, isAgreed: false }
     changes.push(change)
     if (command.type === 'delete') this.#invariants.deletedItems.add(id)

@@ -65,7 +65,8 @@ export async function runRecoverySeed({ seed, trace, fixed }: RecoveryOptions): 
   await subscribers.check()
   const { clusters, unions, borrowed, truth, states, storageFaults: restored } = deployment
   const counts = { clusters, survivors: truth.required.length, unions, listed: truth.listed, restored, borrowed }
-  return { seed, violation: simulation.violation, steps: simulation.steps, diverged: states.tolerated, ...counts }
+  const { violation, steps } = simulation
+  return { seed, violation, steps, diverged: states.tolerated, offers: deployment.authors.offers, ...counts }
 }
 
 /**
