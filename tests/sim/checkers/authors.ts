@@ -65,6 +65,8 @@ export class Authors {
     if ((command.type !== 'edit' && command.type !== 'rename') || command.back !== undefined) return command
     const seen = optimisticListOf(client).list
     const isUnguarded = this.#isMixed && this.#edits++ % 2 === 0
+    // Simulated users may rename a list that has not arrived yet. Their undo then restores the empty name.
+    if (command.type === 'rename' && seen.namedBy === null) this.#write(NAME, '', seen)
     if (command.type === 'rename') this.#write(NAME, command.name, seen)
     else if (isUnguarded && command.was !== undefined) this.#written.set(command.id, null)
     else this.#write(command.id, command.text, seen)

@@ -57,7 +57,7 @@ export class OfferChecker {
     this.versions.record({ id, command, reason })
     if (reason !== 'unknown') this.#unapplied.add(id)
     const text = textOf(command)
-    const isNewText = 'back' in command && command.back?.to === null
+    const isNewText = 'back' in command && command.back?.to === null && text !== ''
     if (value === null || text === null || !isNewText || (this.#newest.get(value) ?? id) !== id) return false
     const needsRow = reason === 'deleted' || reason === 'gone'
     if (needsRow || reason === 'changed') this.#refused.set(value, { id, text, needsRow })
