@@ -61,7 +61,8 @@ export class OwnVersions {
     for (const refusal of expected) {
       // An unknown item may still arrive, with a snapshot or a union.
       if (refusal.reason === 'gone' || this.#decided.has(refusal.id)) continue
-      const [row, change] = [this.#rowFor(refusal), offerAfter(refusal, list, isUnapplied)]
+      const row = this.#rowFor(refusal, (item) => rows.has(item))
+      const change = offerAfter(refusal, list, isUnapplied)
       if (row !== null) rows.set(row.item.id, row)
       if (change === null) continue
       const offer = changed(offers.get(change.item), change)
@@ -75,7 +76,7 @@ export class OwnVersions {
   /** Stores what a refused command would have written. */
   record(refusal: RefusedListCommand): void {
     if (this.#decided.delete(refusal.id)) return
-    const row = this.#rowFor(refusal)
+    const row = this.#rowFor(refusal, (item) => this.#refusals.get(item) !== undefined)
     if (row !== null) this.#refusals.set(row.item.id, row)
     const change = offerAfter(refusal, this.#sources.replica().agreed, this.#sources.isUnapplied)
     if (change !== null) this.#store(change)
@@ -108,11 +109,13 @@ export class OwnVersions {
     else this.offers.add([offer], this.#sources.replica().lastApplied)
   }
 
-  #rowFor({ id, command, reason }: RefusedListCommand): RefusedItem | null {
+  #rowFor({ id, command, reason }: RefusedListCommand, hasRow: (item: ItemId) => boolean): RefusedItem | null {
     const why = visibleRefusal(reason)
     if (why === null) return null
     const { agreed } = this.#sources.replica()
     const item = subjectOf(command, id) ?? id
+    // The earlier row may have the only copy of the user's own text.
+    if (!('text' in command) && hasRow(item)) return null
     const known = agreed.order.find(item)?.item
     // An untick asks for the item, so it is offered again if another user has deleted it.
     const isWanted =
