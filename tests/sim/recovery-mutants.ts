@@ -29,7 +29,7 @@ export const QUORUM_LOSS_MUTANTS: readonly [string, number, ...Patch[]][] = [
   ],
   [
     'nobody has what was taken in another cluster',
-    30,
+    31,
     inFile('diff')(
       "if (isNew && had !== undefined && has === undefined) this.#set('holder', old, now)\n    else ",
       'if (!isNew) ',
@@ -37,7 +37,7 @@ export const QUORUM_LOSS_MUTANTS: readonly [string, number, ...Patch[]][] = [
   ],
   [
     'a page opens with the copy from before, which is kept for a minute',
-    72,
+    73,
     inFile('reconciler')('(!isVoting && !isKept && clock.now()', '(clock.now()'),
     inFile('previousCluster')('strategy.hasAll(here.replica, { log, replica })', 'false'),
   ],
