@@ -204,15 +204,17 @@ class ReplacementRun {
       this.#trace(tab, `adds ${key}`)
       return this.#browsers.add(tab, key, kind < 5 && items.length > 0 ? this.#prng.pick(items).id : null)
     }
-    const { id, revision, text } = this.#prng.pick(items)
+    const drawn = this.#prng.pick(items)
+    const type = kind < 12 ? null : this.#prng.pick(['edit', 'check', 'delete'] as const)
+    // Edits go to the last item, so that they collide.
+    const { id, revision, text } = type === 'edit' ? items.at(-1)! : drawn
     const prepare = (command: Command): Command => this.#browsers.authors.prepare(tab.page!, command)
     if (kind === 10) {
       return void client.submit(packCommand(prepare({ type: 'rename', name: `name-${this.#prng.below(1e9)}` })))
     }
     if (kind === 11) return void client.submit(packCommand({ type: 'move', id, after: null }))
-    const command = this.#prng.pick(
-      changesOf(id, revision, `${keyOf(text)} ${changes.length} ${personOn(machine.index)}`),
-    )
+    const newText = `${keyOf(text)} ${changes.length} ${personOn(machine.index)}`
+    const command = changesOf(id, revision, newText).find((one) => one.type === type)!
     // A command that repeats another changes nothing, so the list does not record it as this user's.
     const isRepeat =
       command.type !== 'edit' && changes.some((one) => one.command.type === command.type && one.command.id === id)
