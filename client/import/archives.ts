@@ -1,4 +1,5 @@
 /** Extracts text from zip files: archives exported by list apps, Excel workbooks and Word documents. */
+import type { EncodingChoice, EncodingOptions } from './encoding-detector.ts'
 import { baseName, selectFiles } from './file-names.ts'
 import { ByteBudget, ImportError, decodeFile, type FileText, type ImportFailure } from './file-text.ts'
 import { parseRelationships, readPart, reportOtherParts } from './office-parts.ts'
@@ -9,7 +10,7 @@ import { DamagedZipError, Zip, type ZipEntry } from './zip.ts'
 
 export type ArchiveFailure = ImportFailure | 'damaged'
 
-export interface ArchiveOptions {
+export interface ArchiveOptions extends EncodingChoice {
   /** Shared by all files of one import. */
   readonly budget: ByteBudget
   /** Called for a file in the archive that may hold a list but cannot be read. The other files are still read. */
@@ -17,8 +18,7 @@ export interface ArchiveOptions {
   readonly report: ReportUnread
 }
 
-interface ArchiveContext extends ArchiveOptions {
-  readonly languages: readonly string[]
+interface ArchiveContext extends ArchiveOptions, EncodingOptions {
   /** How many archives enclose this one. */
   readonly depth: number
 }
@@ -50,7 +50,7 @@ const failureOf = (error: unknown): ArchiveFailure =>
 async function readZip(file: string, blob: Blob, context: ArchiveContext): Promise<readonly FileText[]> {
   // Older Office files, and those with a password, are not zip files.
   if ((await blob.slice(0, 2).text()) !== 'PK') throw new ImportError('workbook')
-  const zip = await Zip.open(blob, context.budget, context.languages)
+  const zip = await Zip.open(blob, context.budget, context)
   const document = await findMainPart(zip)
   if (document !== null) await reportOtherParts(zip, context.report)
   if (document !== null && WORKBOOK_NAME.test(document)) return readWorkbook(file, zip, document, context.report)
@@ -76,7 +76,7 @@ async function readEntry(zip: Zip, entry: ZipEntry, context: ArchiveContext): Pr
     if (ZIP_NAME.test(file)) {
       return await readZip(file, await zip.readNested(entry), { ...context, depth: context.depth + 1 })
     }
-    const decoded = decodeFile(await zip.read(entry), ...context.languages)
+    const decoded = await decodeFile(await zip.read(entry), context)
     if (decoded.ok) return [{ file, folder: entry.name.slice(0, -file.length), text: decoded.text }]
     context.onUnreadable(file, decoded.why)
   } catch (error) {

@@ -1,7 +1,8 @@
 /** Decodes a file's bytes as text, detecting binary formats and the character encoding. */
 import type { SizeFailure } from '../text/size.ts'
+import { loadDetector, type EncodingOptions } from './encoding-detector.ts'
 import type { TextFormat } from './known-format.ts'
-import { guessLegacyEncoding } from './legacy-encodings.ts'
+import { decodeLegacy } from './legacy-encodings.ts'
 
 /**
  * The most that one import reads, over all files and all levels of archives. A full list has at most 10 million
@@ -12,13 +13,15 @@ export const FILE_BYTES = 20 * 1024 * 1024
 /**
  * Why a file could not be imported. `workbook`: a native spreadsheet format or another archive. `unreadable`: any other
  * binary file. `code`: source code. `too-many-lines`: all lists together are too long. `failed`: an unexpected error.
- * The upper-case values name a format in which no list was found.
+ * `no-detector`: the code that detects encodings could not be loaded. The upper-case values name a format in which no
+ * list was found.
  */
 export type ImportFailure =
   | 'too-large'
   | 'too-many-lines'
   | SizeFailure
   | 'failed'
+  | 'no-detector'
   | 'workbook'
   | 'unreadable'
   | 'picture'
@@ -74,32 +77,43 @@ const MAGIC_BYTES: readonly (readonly [ImportFailure, string])[] = [
   ['picture', 'GIF8'],
 ]
 
-/** The binary format that a file's first bytes identify, or null. */
+/** The binary format that a file's first bytes identify, or null. Without jschardet, so that archives open offline. */
 export function detectBinary(bytes: Uint8Array): ImportFailure | null {
   const start = String.fromCharCode(...bytes.subarray(0, 4))
   return MAGIC_BYTES.find(([, magic]) => start.startsWith(magic))?.[0] ?? null
 }
 
-/** `languages`: the browser's languages, used to guess the encoding of a file that is neither Unicode nor ASCII. */
-export function decodeFile(
-  bytes: Uint8Array,
-  ...languages: readonly string[]
-): { readonly ok: true; readonly text: string } | { readonly ok: false; readonly why: ImportFailure } {
+type DecodedFile = { readonly ok: true; readonly text: string } | { readonly ok: false; readonly why: ImportFailure }
+
+const UTF16_MARKS = new Map([
+  ['\u00ff\u00fe', 'utf-16le'],
+  ['\u00fe\u00ff', 'utf-16be'],
+])
+
+/** UTF-8, and UTF-16 with a byte order mark, need no detector, so they are decoded offline too. */
+export async function decodeFile(bytes: Uint8Array, options: EncodingOptions): Promise<DecodedFile> {
   if (bytes.length > FILE_BYTES) return { ok: false, why: 'too-large' }
   const binary = detectBinary(bytes)
   if (binary !== null) return { ok: false, why: binary }
-  const start = String.fromCharCode(...bytes.subarray(0, 2))
-  const utf16 = start.startsWith('\u00ff\u00fe')
-    ? 'utf-16le'
-    : start.startsWith('\u00fe\u00ff')
-      ? 'utf-16be'
-      : detectUtf16(bytes)
-  if (utf16 !== null) return { ok: true, text: new TextDecoder(utf16).decode(bytes) }
-  if (bytes.subarray(0, 4_096).includes(0)) return { ok: false, why: 'unreadable' }
+  const marked = UTF16_MARKS.get(String.fromCharCode(...bytes.subarray(0, 2)))
+  if (marked !== undefined) return { ok: true, text: new TextDecoder(marked).decode(bytes) }
+  const hasZeros = bytes.subarray(0, 4_096).includes(0)
+  const utf8 = hasZeros ? null : decodeStrictly(unfoldCalendar(bytes), 'utf-8')
+  if (utf8 !== null) return { ok: true, text: utf8 }
+  const detector = await loadDetector(options)
+  if (detector === null) return { ok: false, why: 'no-detector' }
+  if (!hasZeros) return { ok: true, text: decodeLegacy(bytes, detector.legacyEncodingOf(bytes, 'text')) }
+  const utf16 = detector.utf16Of(bytes)
+  const text = utf16 === null ? null : decodeStrictly(bytes, utf16)
+  return text === null ? { ok: false, why: 'unreadable' } : { ok: true, text }
+}
+
+/** Null if the bytes are not valid in that encoding. */
+function decodeStrictly(bytes: Uint8Array, label: string): string | null {
   try {
-    return { ok: true, text: new TextDecoder('utf-8', { fatal: true }).decode(unfoldCalendar(bytes)) }
+    return new TextDecoder(label, { fatal: true }).decode(bytes)
   } catch {
-    return { ok: true, text: new TextDecoder(guessLegacyEncoding(bytes, languages)).decode(bytes) }
+    return null
   }
 }
 
@@ -108,17 +122,4 @@ function unfoldCalendar(bytes: Uint8Array): Uint8Array {
   if (!/^BEGIN:VCALENDAR/i.test(new TextDecoder().decode(bytes.subarray(0, 20)))) return bytes
   const isFold = (at: number): boolean => bytes[at] === 10 && (bytes[at + 1] === 32 || bytes[at + 1] === 9)
   return bytes.filter((byte, at) => !(isFold(at) || isFold(at - 1) || (byte === 13 && isFold(at + 1))))
-}
-
-/**
- * Detects UTF-16 without a byte order mark: in most texts, many characters have a zero byte, always on the same side.
- */
-function detectUtf16(bytes: Uint8Array): 'utf-16le' | 'utf-16be' | null {
-  const start = bytes.subarray(0, 4_096)
-  const zeros = [0, 0]
-  start.forEach((byte, at) => byte === 0 && (zeros[at % 2]! += 1))
-  const [even = 0, odd = 0] = zeros
-  if (bytes.length % 2 === 1 || even + odd < start.length / 8) return null
-  if (odd > 10 * even) return 'utf-16le'
-  return even > 10 * odd ? 'utf-16be' : null
 }

@@ -1,6 +1,7 @@
 /** Reads and parses the files or the text of one import, within the size limits. Every failure becomes a refusal. */
 import { LINES_MAX, LINE_LENGTH_MAX, OFFERED_ITEMS_MAX, TOTAL_LINES_MAX } from '../text/size.ts'
 import { readArchive, type ArchiveFailure } from './archives.ts'
+import type { EncodingChoice, EncodingOptions } from './encoding-detector.ts'
 import { selectFiles, withoutDuplicates } from './file-names.ts'
 import { ByteBudget, decodeFile, detectBinary, type FileText, type ImportFailure } from './file-text.ts'
 import { findCopies, linesOf, reportExcluded } from './found-lists.ts'
@@ -50,15 +51,17 @@ export async function readFiles(
   target: ImportTarget,
   languages: readonly string[],
   report: ReportUnread = () => {},
+  choice: EncodingChoice = {},
 ): Promise<readonly (ImportSource | Refused)[]> {
   const inFolders = files.flatMap((file) => (folderOf(file) !== '' ? [{ name: file.webkitRelativePath, file }] : []))
   const loose = files.filter((file) => folderOf(file) === '')
   const selected = [...selectFiles(inFolders, report).map(({ file }) => file), ...withoutDuplicates(loose, report)]
   if (selected.length === 0) return [{ file: '', why: 'nothing' }]
   const budget = new ByteBudget()
+  const encodings = { ...choice, languages }
   const opened: (readonly (FileText | Refused)[])[] = []
   for (const file of selected) {
-    opened.push(await open(file, budget, languages, report).catch(() => [{ file: file.name, why: 'failed' }] as const))
+    opened.push(await open(file, budget, encodings, report).catch(() => [{ file: file.name, why: 'failed' }] as const))
   }
   return parseOrRefuse(opened.flat(), target, report)
 }
@@ -68,7 +71,7 @@ const folderOf = (file: File): string => (file.webkitRelativePath || '').replace
 async function open(
   from: File,
   budget: ByteBudget,
-  languages: readonly string[],
+  encodings: EncodingOptions,
   report: ReportUnread,
 ): Promise<readonly (FileText | Refused)[]> {
   const file = from.name
@@ -77,7 +80,8 @@ async function open(
   if (binary === 'workbook') {
     const unreadable: Refused[] = []
     const unread: Unread[] = []
-    const texts = await readArchive(file, from, languages, {
+    const texts = await readArchive(file, from, encodings.languages, {
+      ...encodings,
       budget,
       report: (one) => unread.push(one),
       onUnreadable: (inner, why) => unreadable.push({ file: inner, why }),
@@ -90,9 +94,9 @@ async function open(
   }
   if (binary !== null) return [{ file, why: binary }]
   if (!budget.allows(from.size)) return [{ file, why: 'too-large' }]
-  const decoded = decodeFile(
+  const decoded = await decodeFile(
     start.length === from.size ? start : new Uint8Array(await from.arrayBuffer()),
-    ...languages,
+    encodings,
   )
   if (!decoded.ok) return [{ file, why: decoded.why }]
   budget.spend(from.size)

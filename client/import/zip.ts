@@ -4,9 +4,10 @@
  */
 import { Inflate, strToU8, zipSync } from 'fflate'
 import { concatBytes } from '../../shared/bytes.ts'
+import { loadDetector, type EncodingOptions } from './encoding-detector.ts'
 import { ImportError, type ByteBudget } from './file-text.ts'
 import { normalizePath } from './file-names.ts'
-import { guessNameDecoder } from './legacy-encodings.ts'
+import { decodeLegacy } from './legacy-encodings.ts'
 
 export interface ZipEntry {
   /** The path within the archive. */
@@ -20,6 +21,9 @@ export interface ZipEntry {
   /** The position of the entry's local header. */
   readonly offset: number
 }
+
+/** `name` is null if it is in a legacy encoding. */
+type RawEntry = Omit<ZipEntry, 'name'> & { readonly name: string | null }
 
 const SIGNATURE = { end: 0x06054b50, zip64Locator: 0x07064b50, entry: 0x02014b50, localHeader: 0x04034b50 }
 const EXTRA_FIELD = { zip64: 0x0001, unicodePath: 0x7075 }
@@ -35,6 +39,7 @@ const CHUNK_BYTES = 8 * 1024
 const READ_AHEAD_BYTES = 256 * 1024
 /** What an entry costs even if it is empty. This limits the number of entries. */
 const ENTRY_BYTES = 256
+const NAME_SEPARATOR = Uint8Array.of(0x0a)
 
 export class DamagedZipError extends Error {}
 
@@ -54,10 +59,10 @@ export class Zip {
   readonly #budget: ByteBudget
   #cache = { from: 0, bytes: new Uint8Array() }
 
-  /** `languages`: the browser's languages, used to guess the encoding of names that are not UTF-8. */
-  static async open(blob: Blob, budget: ByteBudget, languages: readonly string[]): Promise<Zip> {
-    const entries = await readEntries(blob, languages).catch(rethrowAsDamage)
-    return new Zip(blob, budget, entries)
+  /** `options` apply to names that are not UTF-8. */
+  static async open(blob: Blob, budget: ByteBudget, options: EncodingOptions): Promise<Zip> {
+    const entries = await readEntries(blob).catch(rethrowAsDamage)
+    return new Zip(blob, budget, await decodeNames(entries, options))
   }
 
   constructor(blob: Blob, budget: ByteBudget, entries: readonly ZipEntry[]) {
@@ -146,7 +151,7 @@ async function readSlice(blob: Blob, from: number, length: number): Promise<Uint
 }
 
 /** Reads the central directory. Without an end record, the search ends in a RangeError. */
-async function readEntries(blob: Blob, languages: readonly string[]): Promise<readonly ZipEntry[]> {
+async function readEntries(blob: Blob): Promise<readonly RawEntry[]> {
   const tail = viewOf(await readSlice(blob, Math.max(blob.size - TAIL_BYTES, 0), TAIL_BYTES))
   let end = tail.byteLength - 22
   while (tail.getUint32(end, true) !== SIGNATURE.end) end--
@@ -160,7 +165,7 @@ async function readEntries(blob: Blob, languages: readonly string[]): Promise<re
     end64 === null ? tail.getUint32(end + 16, true) : getUint64(end64, 48),
     length,
   )
-  const entries = parseDirectory(directory, languages)
+  const entries = parseDirectory(directory)
   if (entries.length < (end64 === null ? tail.getUint16(end + 10, true) : getUint64(end64, 32))) {
     throw new Error('Zip entries are missing')
   }
@@ -168,9 +173,9 @@ async function readEntries(blob: Blob, languages: readonly string[]): Promise<re
   return entries
 }
 
-function parseDirectory(bytes: Uint8Array, languages: readonly string[]): readonly ZipEntry[] {
+function parseDirectory(bytes: Uint8Array): readonly RawEntry[] {
   const view = viewOf(bytes)
-  const entries: (Omit<ZipEntry, 'name'> & { readonly name: string | null })[] = []
+  const entries: RawEntry[] = []
   for (let at = 0; at < bytes.length;) {
     if (view.getUint32(at, true) !== SIGNATURE.entry) throw new Error('Damaged zip directory')
     const nameEnd = at + 46 + view.getUint16(at + 28, true)
@@ -196,11 +201,19 @@ function parseDirectory(bytes: Uint8Array, languages: readonly string[]): readon
     })
     at = extraEnd + view.getUint16(at + 32, true)
   }
-  const decode = guessNameDecoder(
-    entries.flatMap(({ name, rawName }) => (name === null ? [rawName] : [])),
-    languages,
-  )
-  return entries.map((entry) => ({ ...entry, name: normalizePath(entry.name ?? decode(entry.rawName)) }))
+  return entries
+}
+
+/** Names in a legacy encoding are detected together, because a single name has few letters. */
+async function decodeNames(entries: readonly RawEntry[], options: EncodingOptions): Promise<readonly ZipEntry[]> {
+  const legacyNames = entries.flatMap(({ name, rawName }) => (name === null ? [rawName, NAME_SEPARATOR] : []))
+  const detector = legacyNames.length === 0 ? undefined : await loadDetector(options)
+  if (detector === null) throw new ImportError('no-detector')
+  const encoding = detector?.legacyEncodingOf(concatBytes(legacyNames), 'names')
+  return entries.map((entry) => ({
+    ...entry,
+    name: normalizePath(entry.name ?? decodeLegacy(entry.rawName, encoding!)),
+  }))
 }
 
 /** The data of an extra field. Empty if the field is missing. */

@@ -21,7 +21,7 @@ export async function readText(stream: Readable): Promise<string> {
     bytes = Buffer.concat([bytes, chunk as Buffer])
     if (bytes.length > INPUT_BYTES) throw new ScriptError('too-large')
   }
-  const decoded = decodeFile(bytes, new Intl.Collator().resolvedOptions().locale)
+  const decoded = await decodeFile(bytes, { languages: [new Intl.Collator().resolvedOptions().locale] })
   if (!decoded.ok) throw new ScriptError('binary')
   return decoded.text
 }

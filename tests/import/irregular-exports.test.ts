@@ -115,9 +115,11 @@ describe('irregular iCalendar files', () => {
   const calendar =
     'BEGIN:VCALENDAR\r\nBEGIN:VTODO\r\nSUMMARY:Käse\r\nEND:VTODO\r\nBEGIN:VTODO\r\nSUMMARY:Öl\r\nEND:VTODO\r\nEND:VCALENDAR\r\n'
 
-  test('decodes an iCalendar line that is folded inside a multi-byte character', () => {
+  test('decodes an iCalendar line that is folded inside a multi-byte character', async () => {
     const bytes = [...new TextEncoder().encode(calendar)]
-    const decoded = decodeFile(Uint8Array.from(bytes.toSpliced(calendar.indexOf('ä') + 1, 0, 13, 10, 32)), 'de')
+    const decoded = await decodeFile(Uint8Array.from(bytes.toSpliced(calendar.indexOf('ä') + 1, 0, 13, 10, 32)), {
+      languages: ['de'],
+    })
     expect(decoded.ok && preview(decoded.text, 'a.ics')).toBe('Käse | Öl')
   })
 

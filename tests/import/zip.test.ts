@@ -3,6 +3,8 @@ import { crc32 } from 'node:zlib'
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate'
 import { expect, test } from 'vitest'
 import { readArchive } from '../../client/import/archives.ts'
+import { LEGACY_ENCODINGS } from '../../client/import/legacy-encodings.ts'
+import { readFiles } from '../../client/import/read-sources.ts'
 import { workbook, zip } from '../support/zip-files.ts'
 
 async function read(bytes: Uint8Array, language = 'en'): Promise<readonly string[] | string> {
@@ -39,8 +41,6 @@ test('one damaged entry refuses the whole archive or workbook', async () => {
 })
 
 test.each([
-  ['Útiles', 'en es', 'e974696c6573'],
-  ['À faire', 'en es', 'b7206661697265'],
   ['Pão', 'en es', '50c66f'],
   ['Indkøb', 'en es', '496e646b9b62'],
   ['Größe', 'en es', '477294e165'],
@@ -60,6 +60,22 @@ test.each([
 ])('decodes the legacy name %s in the languages %s from %s', async (name, languages, hex) => {
   for (const language of languages.split(' ')) expect(await read(named(hex), language)).toEqual([`${name}.txt: Rye`])
 })
+
+// These bytes are plausible in Windows-1252 too, as "étiles" and "· faire".
+test.each([
+  ['Útiles', 'e974696c6573'],
+  ['À faire', 'b7206661697265'],
+])(
+  'the ambiguous legacy name %s is reported as detected, and is read in the code page that the user chose',
+  async (name, hex) => {
+    const files = [new File([Uint8Array.from(named(hex))], 'a.zip')]
+    const uses: string[] = []
+    await readFiles(files, 'new-lists', ['es'], undefined, { onDetected: (use) => uses.push(use) })
+    expect(uses).toEqual(['names'])
+    const chosen = { names: LEGACY_ENCODINGS.find(({ id }) => id === 'cp850') }
+    expect(await readFiles(files, 'new-lists', ['es'], undefined, { chosen })).toMatchObject([{ file: `${name}.txt` }])
+  },
+)
 
 test.each([
   ['a.txt', 'تسوق.txt'],

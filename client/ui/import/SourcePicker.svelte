@@ -2,6 +2,7 @@
   /** The import dialogs' paste field and file picker. Shows the chosen files, and why any of them cannot be read. */
   import Icon from '../components/Icon.svelte'
   import { IMPORT_EXPORT, importFailureText } from '../messages/import-export.ts'
+  import EncodingPicker from './EncodingPicker.svelte'
   import type { Sources } from './sources.svelte.ts'
   import { pasteWithTicks } from './paste-with-ticks.ts'
   import UnreadNote from './UnreadNote.svelte'
@@ -62,6 +63,8 @@
     {isTyped ? IMPORT_EXPORT.chooseAFile : IMPORT_EXPORT.anotherFile}
   </button>
 </p>
+<EncodingPicker {sources} use="text" />
+<EncodingPicker {sources} use="names" />
 {#if sources.refused.length > 0}
   <div class="trouble" role="alert">
     {#each sources.refused.slice(0, REFUSALS_SHOWN) as { file, why }, at (at)}

@@ -27,6 +27,7 @@ export function importFailureText(why: ArchiveFailure | 'nothing'): string {
     case 'too-large':
     case 'damaged':
     case 'failed':
+    case 'no-detector':
     case 'workbook':
     case 'unreadable':
     case 'picture':
