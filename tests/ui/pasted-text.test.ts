@@ -38,3 +38,10 @@ test.each([
 test('a single line is not a list', () => {
   expect(isList('https://example.org/pancakes\n')).toBe(false)
 })
+
+test.each(['Return order #112-4839201-5573829', 'Socken #Weihnachtsgeschenke', 'Socks #ChristmasPresentIdeas'])(
+  'lines with the number or hashtag in %j are a list',
+  (line) => {
+    expect(isList(`Flour\n${line}\nEggs`)).toBe(true)
+  },
+)

@@ -2,7 +2,8 @@
 import type { FoundLinks } from '../../view.ts'
 
 const WEB_ADDRESS = /https?:\/\/\S+/gi
-const BARE_FRAGMENT = /#\S{16}/
+/** Most of a secret, without its address. Unlike a hashtag or an order number, it mixes cases as words do not. */
+const BARE_FRAGMENT = /#(?=[\w-]{16})(?=[\w-]*[a-z])[\w-]*(?:[A-Z][A-Z\d]|\d[A-Z])/
 /** A mail filter has wrapped a link that was already encoded. */
 const NESTED_FRAGMENT = /%(?:25)+23[\w-]{22}/
 /** The start of a secret at another address of the site. Unlike a page's anchor, it does not read like words. */
