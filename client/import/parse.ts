@@ -6,6 +6,7 @@ import { truncateToFit } from '../../shared/graphemes.ts'
 import { hasHeadings, parseHeading } from '../text/heading.ts'
 import { readMark } from '../text/marks.ts'
 import { copiesIn, isChat, itemsOf, withoutBold } from '../text/pasted.ts'
+import { fileNameOf } from '../text/saved-copy.ts'
 import type { ListCopy } from '../view.ts'
 import { textsOf } from '../i18n/language.svelte.ts'
 import { listsInCalendar } from './calendar.ts'
@@ -39,6 +40,8 @@ const NAME_MAX = 200
 const TABLE_NAME = /\.(?:csv|tsv|tab|xlsx)$/i
 /** A Markdown code fence around the whole text, as chat and note apps add. */
 const FENCE = /^\s*```[\w-]*\r?\n([^]*?)\r?\n?```\s*$/
+const EMPTY_JSON_COPY =
+  /^\s*\{\s*"flotilla":\s*1,\s*"name":\s*("(?:[^"\\]|\\.){0,1000}"),\s*"items":\s*\[\s*\]\s*\}\s*$/
 const MARKDOWN_NAME = /\.(?:md|markdown|mkd)$/i
 
 /**
@@ -91,6 +94,8 @@ function readText(file: string, raw: string, report: ReportUnread): ReadText {
   if (copies !== null) {
     return { is: 'lists', lists: copies.map(({ name, items }) => ({ name, lines: asLines(items) })), isSavedCopy: true }
   }
+  const emptyList = nameOfEmptyCopy(file, raw)
+  if (emptyList !== null) return { is: 'lists', lists: [{ name: emptyList, lines: [] }], isSavedCopy: true }
   const text = convertTodoTxt(file, raw.replace(FENCE, '$1'))
   const format = detectFormat(file, text)
   if (format !== null) {
@@ -103,6 +108,14 @@ function readText(file: string, raw: string, report: ReportUnread): ReadText {
   }
   // Bold marks would hide a title, a label or a list marker. The cells of a spreadsheet are literal.
   return readDocument(file, TABLE_NAME.test(file) ? text : withoutBold(text), report)
+}
+
+/** The name in the saved copy of an empty list: in its JSON, or alone in a text file of that name. Otherwise null. */
+function nameOfEmptyCopy(file: string, text: string): string | null {
+  const [, title] = /^(.+)\r?\n\r?\n$/.exec(text) ?? []
+  if (title !== undefined && file === fileNameOf(title)) return title
+  const [, name] = EMPTY_JSON_COPY.exec(text) ?? []
+  return name === undefined ? null : (JSON.parse(name) as string) || IMPORT_EXPORT.file
 }
 
 /** Reads an outline, a table, Markdown or plain lines. */

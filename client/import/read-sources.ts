@@ -7,7 +7,7 @@ import { ByteBudget, decodeFile, detectBinary, type FileText, type ImportFailure
 import { findCopies, linesOf, reportExcluded } from './found-lists.ts'
 import { estimateLines } from './line-count.ts'
 import { applyNoteIndexes } from './note-index.ts'
-import { contentOf, type FileContent } from './parse.ts'
+import { contentOf, listsIn, type FileContent } from './parse.ts'
 import { mergeTaskFiles } from './task-files.ts'
 import type { ImportedLine, ReportUnread, Unread } from './types.ts'
 
@@ -193,7 +193,9 @@ function parse({ file, text }: FileText, target: ImportTarget, report: ReportUnr
     const content = contentOf(file, text, report)
     if (content.is === 'unknown') return { file, why: content.format }
     const lines = linesOf(content)
-    if (content.is === 'lines' && lines.length === 0) return { file, why: 'nothing' }
+    // The saved copy of an empty list has only its name.
+    const isEmpty = content.is === 'lines' && lines.length === 0
+    if (isEmpty && (target === 'one-list' || listsIn(file, text).length === 0)) return { file, why: 'nothing' }
     if (lines.some((line) => line.text.length > LINE_LENGTH_MAX)) return { file, why: 'long-line' }
     return target === 'one-list' && countItems(lines) > OFFERED_ITEMS_MAX
       ? { file, why: 'too-many-items' }

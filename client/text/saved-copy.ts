@@ -17,7 +17,8 @@ const EMPTY_ITEM: NewItem = { text: '', done: false }
 
 export function asText(name: string, items: readonly NewItem[]): string {
   // A heading between two blank lines would be read as the name of another list.
-  const end = items.at(-1)?.heading === true ? [EMPTY_ITEM] : []
+  // A name without any checkbox below it would be read as an item.
+  const end = items.length === 0 || items.at(-1)?.heading === true ? [EMPTY_ITEM] : []
   return `${[asTitle(name), '', ...formatItems([...items, ...end], asLines)].join('\n')}\n`
 }
 
@@ -27,13 +28,9 @@ export function asTitle(name: string): string {
   return BOX.test(title) || FORMULA.test(title) ? `“${title}”` : title
 }
 
-/**
- * Formats several lists in one text. An empty list gets an empty checkbox, so that its name is recognized on import.
- */
+/** Formats several lists in one text. */
 export function asTexts(lists: readonly ListCopy[]): string {
-  return lists
-    .map(({ name, items }) => asText(cleanLine(name) || IMPORT_EXPORT.file, items.length === 0 ? [EMPTY_ITEM] : items))
-    .join('\n')
+  return lists.map(({ name, items }) => asText(cleanLine(name) || IMPORT_EXPORT.file, items)).join('\n')
 }
 
 /** Formats each item, and puts a blank line between an item and the next heading. */
