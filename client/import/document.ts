@@ -4,11 +4,12 @@
  */
 import { linesIn } from '../text/clean.ts'
 import { HEADING_MARK } from '../text/heading.ts'
+import { CELL_BORDER, isDelimiterRow, startsPipeTable } from '../text/tables.ts'
 import { listsInRows } from './exported-rows.ts'
 import { isEntry } from './line-states.ts'
 import { isProse, type Rows } from './table-cells.ts'
 import { findNamedHeader } from './table-header.ts'
-import { nonEmptyRows, tableOf, type Table } from './table.ts'
+import { nonEmptyRows, tableOf, type ChosenColumns, type Table } from './table.ts'
 import { isMostlyProse, itemsAmong, type ImportedLine, type ImportedList, type ReportUnread } from './types.ts'
 
 export interface DocumentLists {
@@ -31,7 +32,6 @@ type Block = string | Rows
 
 /** Stands for a table, as one list entry, while the lines around it are read. */
 const PLACEHOLDER = '\ue001'
-const CELL_BORDER = /(?<!\\)\|/
 
 /** Null if the text has no table. */
 export function readWithTables(
@@ -64,7 +64,17 @@ export function readWithTables(
     return `- [ ] ${PLACEHOLDER}${at}\n`
   })
   const uncertain = plainItems.size > 0 || [...tables.values()].some((table) => table.uncertain)
-  return withTables(readLines(lines.join('\n')), tables, uncertain)
+  return withTables(readLines(lines.join('\n')), tables, uncertain, report)
+}
+
+/** The lists of a document that becomes part of a larger result, where the user cannot choose its columns. */
+export function withGuessedColumns({ lists, table }: DocumentLists, report: ReportUnread): readonly ImportedList[] {
+  if (table !== undefined) reportUnread(table, report)
+  return lists
+}
+
+function reportUnread(table: Table, report: ReportUnread): void {
+  for (const unread of table.unreadOf(table.likely)) report(unread)
 }
 
 /** Replaces the placeholders in `outlines` by the lines of their tables. */
@@ -72,6 +82,7 @@ function withTables(
   outlines: readonly ImportedList[],
   tables: ReadonlyMap<string, Table>,
   uncertain: boolean,
+  report: ReportUnread,
 ): DocumentLists {
   const byDefault = (table: Table): readonly ImportedLine[] => table.linesOf(table.likely)
   const fill = ({ lines }: ImportedList, linesOf: typeof byDefault): readonly ImportedLine[] =>
@@ -97,19 +108,28 @@ function withTables(
   const main = Array.from(tables.values(), (table) => ({ table, size: byDefault(table).length })).toSorted(
     (a, b) => b.size - a.size,
   )[0]?.table
-  if (main === undefined || outlines.length !== 1) return { lists }
-  const shapeOf = ({ columns, boxes, sections }: Table): string => JSON.stringify([columns, boxes, sections])
-  const linesOf: Table['linesOf'] = (column, boxes = main.likelyBoxes, sections = main.likelySections) => {
-    const isChanged = column !== main.likely || boxes !== main.likelyBoxes || sections !== main.likelySections
-    return fill(outlines[0]!, (table) =>
-      isChanged && shapeOf(table) === shapeOf(main) ? table.linesOf(column, boxes, sections) : byDefault(table),
-    )
+  if (main === undefined || outlines.length !== 1) {
+    for (const table of tables.values()) reportUnread(table, report)
+    return { lists }
   }
-  return { lists, table: { ...main, uncertain, linesOf } }
+  const shapeOf = ({ columns, boxes, sections, amounts }: Table): string =>
+    JSON.stringify([columns, boxes, sections, amounts])
+  const choiceFor = (table: Table, chosen: ChosenColumns): ChosenColumns => {
+    const likely = [main.likely, main.likelyBoxes, main.likelySections, main.likelyAmounts]
+    const isChanged = chosen.some((at, nth) => at !== undefined && at !== likely[nth])
+    return isChanged && shapeOf(table) === shapeOf(main) ? chosen : [table.likely]
+  }
+  return {
+    lists,
+    table: {
+      ...main,
+      uncertain,
+      titles: [...tables.values()].flatMap(({ titles }) => titles),
+      linesOf: (...chosen) => fill(outlines[0]!, (table) => table.linesOf(...choiceFor(table, chosen))),
+      unreadOf: (...chosen) => [...tables.values()].flatMap((table) => table.unreadOf(...choiceFor(table, chosen))),
+    },
+  }
 }
-
-const isDelimiterRow = (line = ''): boolean => /^[\s|:+-]+$/.test(line) && line.includes('-') && line.includes('|')
-const hasBorders = (line = ''): boolean => /^\|.*\|$/.test(line.trim())
 
 /** Splits a document into its non-empty lines and its tables. */
 function blocksOf(lines: readonly string[], plain: (text: string) => string): readonly Block[] {
@@ -122,7 +142,7 @@ function blocksOf(lines: readonly string[], plain: (text: string) => string): re
       .map((cell) => plain(cell.trim().replaceAll('\\|', '|').replaceAll('<br>', '\n')))
   for (let at = 0; at < lines.length;) {
     const [start, line] = [at, lines[at++]!]
-    if (CELL_BORDER.test(line) && (isDelimiterRow(lines[at]) || (hasBorders(line) && hasBorders(lines[at])))) {
+    if (startsPipeTable(line, lines[at])) {
       while (CELL_BORDER.test(lines[at] ?? '')) at++
       blocks.push(
         nonEmptyRows(

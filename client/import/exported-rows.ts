@@ -4,6 +4,9 @@ import { withoutFormatting } from './markdown.ts'
 import { withoutBins } from './discarded.ts'
 import { fieldsOf, keyOf } from './fields.ts'
 import { struckText } from './line-states.ts'
+import { isSectionName } from './sections.ts'
+import { guessAmounts, withAmount } from './table-amounts.ts'
+import { columnsOf, isDoneName } from './table-cells.ts'
 import { isHeadingRow } from './table-shapes.ts'
 import { asOneBoard, listsOfTasks, withDistinctNames, type NestedList } from './record-lists.ts'
 
@@ -19,6 +22,9 @@ const KNOWN_HEADERS = [
   ['title', 'listname'],
   ['title', 'list'],
 ]
+/** The columns that give a task's text, list, position or state, besides those for ticks and sections. */
+const READ_COLUMN =
+  /^(?:title|content|type|kind|indent|ischecklist|(?:card|list|board|folder|column)name|list|folder|order|position|archived|deleted|duecomplete|parent(?:task)?(?:id)?|(?:task|card|list|board)?id)$/
 /** Todoist appends a task's labels to its text. */
 const LABELS = /(?: @[^\s@]+)+$/
 /** TickTick saves all subtasks in one cell, each starting with a box character. */
@@ -33,10 +39,22 @@ export function listsInRows(
   const at = names.findIndex((row) => KNOWN_HEADERS.some((known) => known.every((name) => row.includes(name))))
   // Apps export no headings between their rows, so such a table was made by hand.
   if (at < 0 || rows.slice(at).some(isHeadingRow)) return null
-  const tasks = rows
-    .slice(at + 1)
-    .map((row): Row => Object.fromEntries(names[at]!.map((name, column) => [name, row[column] ?? ''])))
-    .map(withoutStrikes)
+  const body = rows.slice(at + 1)
+  const others = columnsOf(rows[at]!, body).filter(
+    ({ name, cells }) =>
+      cells.length > 0 && !READ_COLUMN.test(keyOf(name)) && !isDoneName(name) && !isSectionName(name),
+  )
+  const { candidates, likely } = guessAmounts(others.filter(({ name }) => name !== ''))
+  const amounts = candidates[likely ?? -1]
+  for (const { name, index } of others) {
+    if (index !== amounts?.index && index !== amounts?.unitIndex) report({ name, why: 'column' })
+  }
+  const tasks = body
+    .map((row): Row => {
+      const task = withoutStrikes(Object.fromEntries(names[at]!.map((name, column) => [name, row[column] ?? ''])))
+      const { title = '' } = task
+      return title === '' ? task : { ...task, title: withAmount(title, row, amounts) }
+    })
     .filter(isTask)
     .map((task) => fieldsOf({ ...task, ...appSpecificFields(task) }))
   const isTrello = names[at]!.includes('cardname')

@@ -3,7 +3,7 @@
  * same field.
  */
 import { isDoneHeader, isStatusHeader } from '../text/done-words.ts'
-import { ITEM_COLUMN } from './table-header.ts'
+import { ITEM_COLUMN } from '../text/tables.ts'
 
 /** A record's fields, keyed by normalized name: only lower-case letters and symbols remain. */
 export type Fields = ReadonlyMap<string, unknown>

@@ -74,6 +74,8 @@ export function findCopies(files: readonly ParsedFile[]): ReadonlySet<ParsedFile
 export function reportExcluded(source: ParsedFile, report: ReportUnread): void {
   const names = new Set(listsOf(source).map(({ name }) => name))
   if (names.size === 0) return report({ name: source.file, why: 'unknown' })
+  const titles = source.content.is === 'table' ? source.content.table.titles : []
+  for (const name of titles) if (!names.has(name)) report({ name, why: 'aside' })
   for (const { text, excluded, kind } of linesOf(source.content)) {
     const isName =
       source.content.is === 'table' ? kind === undefined : names.has(text) || names.has(text.replace(/[:：]$/, ''))

@@ -4,10 +4,11 @@
  */
 import { HEADING_MARK } from '../text/heading.ts'
 import { readMark } from '../text/marks.ts'
+import { ITEM_COLUMN } from '../text/tables.ts'
 import { isEntry } from './line-states.ts'
 import { isSectionName } from './sections.ts'
 import { isBox, isProse } from './table-cells.ts'
-import { ITEM_COLUMN, findNamedHeader } from './table-header.ts'
+import { findNamedHeader } from './table-header.ts'
 import { isTotalLabel } from './table-totals.ts'
 
 export interface GridCell {

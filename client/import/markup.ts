@@ -6,7 +6,7 @@ import { cleanLine } from '../text/clean.ts'
 import { parseHeading } from '../text/heading.ts'
 import { parseHtml } from '../text/html.ts'
 import { STRUCK } from '../text/ticked.ts'
-import { readWithTables, type DocumentLists } from './document.ts'
+import { readWithTables, withGuessedColumns, type DocumentLists } from './document.ts'
 import { fieldsOf, type Fields } from './fields.ts'
 import { gridAsLines } from './grid.ts'
 import { INDENT } from './line-states.ts'
@@ -21,7 +21,7 @@ export function readXml(text: string, report: ReportUnread): DocumentLists {
     return { lists: /<opml\b/i.test(start) ? listsInOutline(parseXml(text), report) : [] }
   }
   const notes = Array.from(parseXml(text).querySelectorAll('note'), (note) => readNote(note, report))
-  return notes.length === 1 ? notes[0]! : { lists: notes.flatMap(({ lists }) => lists) }
+  return notes.length === 1 ? notes[0]! : { lists: notes.flatMap((note) => withGuessedColumns(note, report)) }
 }
 
 const parseXml = (text: string): Document => new DOMParser().parseFromString(text, 'text/xml')
@@ -47,7 +47,7 @@ function readNote(note: Element, report: ReportUnread): DocumentLists {
   const groups = taskGroupsOf(note, report)
   const unplaced = placeTasks(page, groups)
   const body = readBody(page.body, true, report)
-  const parts = [...body.lists, ...unplaced]
+  const parts = [...(groups.size === 0 ? body.lists : withGuessedColumns(body, report)), ...unplaced]
   const uncertain = [...body.lists, ...[...groups.values()].flat()].some((part) => part.uncertain === true)
   // A note is one list, so its top-level headings start sections unless they repeat its title.
   const lines = parts.flatMap((part) =>

@@ -1,4 +1,5 @@
 /** Tells what kind of value a table cell holds. */
+import { cleanLine } from '../text/clean.ts'
 import { DONE_VALUE, OPEN_VALUE, isDoneHeader, qualified } from '../text/done-words.ts'
 
 export type Rows = readonly (readonly string[])[]
@@ -26,6 +27,12 @@ const COMPLETION_DATE = new RegExp(
   )}$`,
   'iu',
 )
+
+export function columnsOf(header: readonly string[], body: Rows): readonly TableColumn[] {
+  const cells: string[][] = header.map(() => [])
+  for (const row of body) for (const [index, cell] of row.entries()) if (cell !== '') (cells[index] ??= []).push(cell)
+  return Array.from(cells, (_, index) => ({ index, name: cleanLine(header[index] ?? ''), cells: cells[index] ?? [] }))
+}
 
 /** Whether the cell is an amount, price, date or time. */
 export const isNumber = (cell: string): boolean => NUMBER.test(cell)

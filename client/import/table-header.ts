@@ -1,31 +1,12 @@
 /** Finds a table's header row, and tells from a column's name what it holds. */
-import { DONE_VALUE, OPEN_STATE, qualified } from '../text/done-words.ts'
+import { DONE_VALUE, OPEN_STATE } from '../text/done-words.ts'
+import { HEADER_SEARCH_ROWS, ITEM_COLUMN, ITEM_KIND, anyOf, columnOf } from '../text/tables.ts'
 import { isSectionName } from './sections.ts'
 import { isBox, isDoneName, isNumber, type Rows } from './table-cells.ts'
 
-/** How many rows to search for the header, because people and apps write titles and metadata above it. */
-export const HEADER_SEARCH_ROWS = 20
 /** A row of column group names may precede the header. */
 const HEADER_ROWS = 2
 
-const anyOf = (...words: readonly string[]): RegExp => new RegExp(`^(?:${words.join('|')})$`, 'iu')
-const columnOf = (...words: readonly string[]): RegExp => anyOf(qualified(words.join('|')))
-
-export const ITEM_COLUMN = columnOf(
-  'items?|name|titles?|tasks?|to[ -]?dos?|texts?|what|products?|things?|content|description|subject|summary|articles?',
-  'artikel|aufgaben?|titel|betreff|produkte?|bezeichnung|was',
-  'nombre|asunto|tareas?|art[ií]culos?|productos?|t[ií]tulo|nom|t[âa]ches?|titre|objet|produits?|quoi|attività|tarefas?|taa?k|taken',
-  'zadani[ea]|úkol|uppgift|opgave|oppgave|задач[аи]|名前|項目|品名|商品|品目|タスク|内容|名称|任务|(?:タスク|項目|商品)名|품목|العنصر|(?:ال)?اسم|المهمة',
-)
-/**
- * Names of an item column that may also be an item or a category, so that one of them alone does not make a row the
- * header.
- */
-const ITEM_KIND = anyOf(
-  'ingredients?|grocer(?:y|ies)|food|gear|equipment|chores?|activity|action(?: items?)?|gifts?|books?|parts?|materials?|things to \\p{L}+',
-  'to (?:buy|pack|bring)|zutat(?:en)?|gegenstand|lebensmittel|tätigkeit|geschenk|ingredientes?|elementos?|concepto|actividad|regalo',
-  'ingrédients?|désignation|élément|libellé|cadeau|持ち物|材料|食材|買う(?:もの|物)|やること|アイテム|المنتج|الصنف|البند|المادة|الغرض',
-)
 const DESCRIPTION = anyOf('description|content|beschreibung|descripci[óo]n|内容|説明|الوصف')
 /** Beside another item column, this one holds a person. */
 const NAME = anyOf('name|nombre|nom|名前|الاسم')

@@ -1,6 +1,7 @@
 /** Guesses which column of a table holds the items. */
+import { ITEM_COLUMN } from '../text/tables.ts'
 import { isBlank, isBox, isNumber, isText, type Rows, type TableColumn } from './table-cells.ts'
-import { ITEM_COLUMN, roleOf, type ColumnRole } from './table-header.ts'
+import { roleOf, type ColumnRole } from './table-header.ts'
 import { isTotalLabel } from './table-totals.ts'
 
 export interface ItemGuess {

@@ -1,12 +1,14 @@
 /** Divides a table's rows into its title, its header, the rows below, and those that are cancelled or deleted. */
+import { HEADING_MARK } from '../text/heading.ts'
 import { keyOf, type Fields } from './fields.ts'
 import { struckText } from './line-states.ts'
 import { isDiscarded } from './record-state.ts'
-import type { Rows } from './table-cells.ts'
-import { findHeader } from './table-header.ts'
+import { isProse, isText, type Rows } from './table-cells.ts'
+import { findHeader, roleOf } from './table-header.ts'
 import { isHeadingRow, normalizeRows } from './table-shapes.ts'
+import { isTotalRow } from './table-totals.ts'
 
-interface TableParts {
+export interface TableParts {
   readonly title: Rows
   /** Empty if the table has none. */
   readonly header: readonly string[]
@@ -44,7 +46,9 @@ export function partsOf(source: Rows): TableParts {
   return {
     title: rows.slice(0, Math.max(headerAt - firstSection.length, 0)),
     header,
-    below: rest.filter((row) => !discarded.has(row)),
+    below: rest
+      .filter((row) => !discarded.has(row))
+      .map((row) => (isLabelAmongAmounts(row, header) ? [HEADING_MARK + row[0]!] : row)),
     discarded: [...discarded],
     hasDoubtfulShape: hasDoubtfulTop(plain, plain.indexOf(header)) || rows.length !== source.length,
     isHeaderAgain,
@@ -54,6 +58,13 @@ export function partsOf(source: Rows): TableParts {
 }
 
 export const filledCount = (row: readonly string[]): number => row.filter((cell) => cell !== '').length
+
+/** A row with nothing but words under a first column such as "Amount" names the section below it. */
+function isLabelAmongAmounts(row: readonly string[], header: readonly string[]): boolean {
+  const [label = ''] = row
+  if (filledCount(row) !== 1 || filledCount(header) < 2 || roleOf(header[0]!) !== 'amount') return false
+  return /^\p{L}.*$/u.test(label) && isText(label) && !isProse(label.replace(/[:：]$/, '')) && !isTotalRow(row)
+}
 
 /** Whether the rows above the header may be items, or the first row of a table without a header may be its title. */
 function hasDoubtfulTop(rows: Rows, headerAt: number): boolean {

@@ -31,9 +31,9 @@ export interface Unread {
   /**
    * `unknown`: no list was found in it. `deleted`: it is in the bin, archived or cancelled. `copy`: the same items were
    * read elsewhere. `media`: a picture or attachment. `aside`: text beside the list, such as a comment. `event`: a
-   * calendar entry that is not a task.
+   * calendar entry that is not a task. `column`: a table's column that is not used. `row`: a table's row without an item.
    */
-  readonly why: 'unknown' | 'deleted' | 'hidden' | 'copy' | 'media' | 'aside' | 'event'
+  readonly why: 'unknown' | 'deleted' | 'hidden' | 'copy' | 'media' | 'aside' | 'event' | 'column' | 'row'
 }
 
 /** A reader calls this once for each thing that it leaves out. */

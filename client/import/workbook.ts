@@ -16,6 +16,8 @@ const CELLS_MAX = 5_000_000
 const COLUMNS_MAX = 16_384
 /** The column and row of a cell that has content. Cells that are only formatted close themselves. */
 const FILLED_CELL = /<(?:\w+:)?c\s(?:[^<>]{0,200}\s)?r=["']([A-Z]{1,3})(\d+)["'][^<>]{0,200}(?<!\/)>(?!<\/)/g
+/** A tag up to its address or range, and that address or range. */
+const ADDRESSED_TAG = /(<(?:\w+:)?(?:row|c|mergeCell|dimension)\s(?:[^<>]{0,200}\s)?r(?:ef)?=["'])([A-Z\d:]+)/g
 
 /** `main`: the path of the part that lists the sheets. */
 export async function readWorkbook(
@@ -45,9 +47,7 @@ export async function readWorkbook(
   }
   for (const { part, number } of visible) {
     if (zip.find(part) === undefined) throw new DamagedZipError('A sheet is missing')
-    const xml = withAddresses(await readPart(zip, part))
-    checkSheetSize(xml)
-    parts[`xl/worksheets/sheet${number}.xml`] = xml
+    parts[`xl/worksheets/sheet${number}.xml`] = withinLimit(withAddresses(await readPart(zip, part)))
   }
   for (const shared of ['sharedStrings', 'styles']) {
     const xml = await readPart(zip, related.find(({ type }) => type === shared)?.part ?? `${folder}${shared}.xml`)
@@ -90,15 +90,36 @@ function withAddresses(xml: string): string {
 const columnLetters = (column: number): string =>
   column === 0 ? '' : columnLetters(Math.floor((column - 1) / 26)) + String.fromCharCode(65 + ((column - 1) % 26))
 
-function checkSheetSize(xml: string): void {
-  const rows = new Set<string>()
-  let [lastRow, lastColumn] = [0, 0]
-  for (const [, letters = '', row = ''] of xml.matchAll(FILLED_CELL)) {
-    lastRow = Math.max(lastRow, Number(row))
-    lastColumn = Math.max(lastColumn, columnNumber(letters))
-    if (rows.add(row).size > LINES_MAX) throw new ImportError('too-many-items')
+/** Closes the gaps of a sheet that is too large only because of a distant cell. Throws if it is too large even so. */
+function withinLimit(xml: string): string {
+  const filled = { rows: new Set<number>(), columns: new Set<number>() }
+  for (const [, letters = '', row] of xml.matchAll(FILLED_CELL)) {
+    filled.columns.add(columnNumber(letters))
+    if (filled.rows.add(Number(row)).size > LINES_MAX) throw new ImportError('too-many-items')
   }
-  if (lastRow * lastColumn > CELLS_MAX) throw new ImportError('too-large')
+  const sorted = (numbers: ReadonlySet<number>): readonly number[] => [...numbers].toSorted((a, b) => a - b)
+  const [rows, columns] = [sorted(filled.rows), sorted(filled.columns)]
+  if ((rows.at(-1) ?? 0) * (columns.at(-1) ?? 0) <= CELLS_MAX) return xml
+  if (rows.length * columns.length > CELLS_MAX) throw new ImportError('too-large')
+  const move = (address: string): string =>
+    address.replaceAll(/[A-Z]+|\d+/g, (part) =>
+      /\d/.test(part) ? String(rankIn(rows, Number(part))) : columnLetters(rankIn(columns, columnNumber(part))),
+    )
+  return xml
+    .replaceAll(/<((?:\w+:)?c)\s[^<>]*(?:\/>|>\s*<\/\1>)/g, '')
+    .replaceAll(/<((?:\w+:)?row)\s[^<>]*(?:\/>|>\s*<\/\1>)/g, '')
+    .replaceAll(ADDRESSED_TAG, (_, start: string, address: string) => start + move(address))
+}
+
+/** How many of the sorted `numbers` are at most `value`, but at least 1. */
+function rankIn(numbers: readonly number[], value: number): number {
+  let [low, high] = [1, numbers.length]
+  while (low < high) {
+    const middle = (low + high) >> 1
+    if (numbers[middle]! <= value) low = middle + 1
+    else high = middle
+  }
+  return low
 }
 
 /** Quotes all cells and leaves out empty rows. */
@@ -114,5 +135,7 @@ function toText(data: readonly (readonly unknown[])[]): string {
 function cellText(cell: unknown): string {
   if (cell instanceof Date) return Number.isNaN(cell.getTime()) ? '' : cell.toISOString().slice(0, 10)
   if (typeof cell === 'boolean') return cell ? 'TRUE' : 'FALSE'
+  // Excel shows 15 digits, which hides the rounding errors of a formula.
+  if (typeof cell === 'number' && !Number.isInteger(cell)) return String(Number(cell.toPrecision(15)))
   return typeof cell === 'string' || typeof cell === 'number' ? String(cell) : ''
 }

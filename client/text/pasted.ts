@@ -10,7 +10,7 @@ import { clean, stripInvisible, linesIn, trimInvisible } from './clean.ts'
 import { hasHeadings, HEADING_MARK, readHeading } from './heading.ts'
 import { BULLET_SPACE, readCross, readMark, withTypedTicks } from './marks.ts'
 import type { Dash, Marked, Numbered } from './marks.ts'
-import { unquoteCells, normalizeAppLines } from './app-quirks.ts'
+import { unquoteCells } from './app-quirks.ts'
 import { readCopies, readCopy } from './read-copy.ts'
 
 interface PastedLine {
@@ -35,7 +35,7 @@ export function itemsOf(text: string, context?: ListContext): readonly NewItem[]
     readCopy(cleanedLines(text)) ??
     joinCopies(copiesIn(text)) ??
     readList(
-      withBracketedLabels(normalizeAppLines(cleanedLines(unquoteCells(withoutBold(text))))).filter(
+      withBracketedLabels(stripChatPrefixes(cleanedLines(unquoteCells(withoutBold(text))))).filter(
         (line) => line !== '',
       ),
       context,

@@ -96,7 +96,7 @@ describe('column names that also say what a row is', () => {
     expect(asNewLists(table('task_title,task_done'), 'a.txt')).toEqual(TICKED))
 
   test('prefixed names give ticks in pasted cells', () =>
-    expect(itemsOf('Task\tTask done\nSweep\tyes').map(show)).toEqual(['✓Sweep']))
+    expect(asNewLists('Task\tTask done\nSweep\tyes', 'a.txt')).toEqual(['a: ✓Sweep']))
 
   test('prefixed names give ticks and sections in JSON', () => {
     const tasks = [{ todo_title: 'Sweep', todo_done: true, todo_category: 'Yard' }]

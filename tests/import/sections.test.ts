@@ -54,7 +54,7 @@ describe('sections in tables', () => {
   })
 
   test('a row that has only a heading starts a section', () => {
-    expect(asNewLists('Item,Qty\nDairy:,\nMilk,2\nNote:,1', 'a.csv')).toEqual(['a: §Dairy | Milk | Note:'])
+    expect(asNewLists('Item,Qty\nDairy:,\nMilk,2\nNote:,1', 'a.csv')).toEqual(['a: §Dairy | 2 Milk | Note:'])
   })
 
   test('the section column can be changed or turned off', () => {

@@ -43,11 +43,11 @@ describe('the item column', () => {
       'Title,Description\n,Milk\nNote,Eggs\n,Rye\n',
       '(Description) | Milk | Eggs | Rye',
     ],
-    ['line numbers under "Item"', 'Item,Description,Qty\n1,Bolt,4\n2,Nut,8\n', '(Description) | Bolt | Nut'],
+    ['line numbers under "Item"', 'Item,Description,Qty\n1,Bolt,4\n2,Nut,8\n', '(Description) | 4 Bolt | 8 Nut'],
     [
       'a category before an unknown name',
       'Category,Stuff,Qty\nDairy,Milk,1\nBakery,Rye,2\n',
-      '(Stuff) | §Dairy | Milk | §Bakery | Rye',
+      '(Stuff) | §Dairy | Milk | §Bakery | 2 Rye',
     ],
     ['a repeating first column and no header', 'Dairy,Milk\nDairy,Cheese\nDairy,Butter\n', 'Milk | Cheese | Butter'],
     ['a material before the item', 'Material,Item\nNylon,Kite\nHemp,Rope\n', '(Item) | Kite | Rope'],
@@ -133,7 +133,7 @@ describe('totals', () => {
     '体温計',
     'Tax',
   ])('keeps an item named %s', (name) =>
-    expect(preview(`Item,Qty\nMilk,1\nEggs,1\n${name},2\n`)).toBe(`(Item) | Milk | Eggs | ${name}`),
+    expect(preview(`Item,Qty\nMilk,1\nEggs,1\n${name},2\n`)).toBe(`(Item) | Milk | Eggs | 2 ${name}`),
   )
 
   test.each([
@@ -145,7 +145,7 @@ describe('totals', () => {
     [
       'the count of a named group',
       'Item,Qty\nDairy,\nMilk,1\nEggs,2\nTotal dairy,3\n',
-      'Dairy | Milk | Eggs | (Total dairy)',
+      'Dairy | Milk | 2 Eggs | (Total dairy)',
     ],
     [
       'tax between totals',
@@ -168,7 +168,7 @@ describe('rows above the header', () => {
     [
       'a date and a budget',
       'Party\nDate,2026-03-02\nBudget,200\nItem,Qty\nMilk,2\n',
-      '(Party) | (Date) | (Budget) | (Item) | Milk',
+      '(Party) | (Date) | (Budget) | (Item) | 2 Milk',
     ],
     ['a form', 'Name:,Kim,Date:,Friday\nItem,Done,,\nMilk,x,,\n', '(Name:) | (Item) | ✓Milk'],
     ['a title that is a column name', 'Tasks,\nTask,Done\nPaint,x\n', '(Tasks) | (Task) | ✓Paint'],

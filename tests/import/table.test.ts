@@ -28,7 +28,7 @@ describe('CSV import', () => {
     [
       'a header recognizable only by the numbers below it',
       'Besorgung,Menge\nMilch,2\nEier,6\n',
-      '(Besorgung) | Milch | Eier',
+      '(Besorgung) | 2 Milch | 6 Eier',
     ],
     ['no header', 'Milk,Dairy\nEggs,Market\n', 'Milk | Eggs'],
     ['numbers in the first column', '1,Milk\n2,Eggs\n', 'Milk | Eggs'],

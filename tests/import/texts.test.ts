@@ -80,7 +80,7 @@ describe('text and Markdown import', () => {
   })
 
   test('detects a table by its header, whatever the file name', () => {
-    const wanted = '(Artikel) | ✓Milch | Eier'
+    const wanted = '(Artikel) | ✓2 Milch | 6 Eier'
     expect(preview('Artikel;Menge;Erledigt\r\nMilch;2;x\r\nEier;6;\r\n', 'Liste.txt')).toBe(wanted)
     expect(preview('Artikel,Menge,Erledigt\nMilch,2,x\nEier,6,\n', '')).toBe(wanted)
     expect(preview('Bread, what else\nMilk, two\nEggs, done\n', 'a.txt')).toBe(

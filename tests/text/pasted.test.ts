@@ -182,10 +182,6 @@ describe('parsing a pasted list', () => {
       ],
       ['쌀', '콩'],
     ],
-    ['a done column at the end', ['Item\tDone', 'Rice\tyes', 'Beans\tno', 'Milk\t'], ['✓Rice', 'Beans', 'Milk']],
-    ['a done column at the start', ['Erledigt\tWas\tMenge', 'x\tReis\t2', '\tBohnen\t1'], ['✓Reis 2', 'Bohnen 1']],
-    ['spreadsheet checkboxes before the text', ['TRUE\tRice\t2', 'FALSE\tBeans'], ['✓Rice 2', 'Beans']],
-    ['spreadsheet checkboxes after the text', ['Rice\tWAHR', 'Beans\tFALSCH'], ['✓Rice', 'Beans']],
     ['multi-line cells', ['"Rice', 'or ""wild"" rice"\t2', 'Beans\t1'], ['Rice or "wild" rice 2', 'Beans 1']],
     ['one cell that is a list', ['"Rice', 'Beans', 'Milk"', ''], ['Rice', 'Beans', 'Milk']],
   ])('extracts the items from a paste with %s', (_, lines, items) => {

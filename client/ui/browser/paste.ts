@@ -6,6 +6,7 @@ import type { NewItem } from '../../view.ts'
 import { clean, cleanLine } from '../../text/clean.ts'
 import { parseHeading } from '../../text/heading.ts'
 import { itemsOf } from '../../text/pasted.ts'
+import { hasTable } from '../../text/tables.ts'
 import { tickedIn } from '../../text/ticked.ts'
 
 /** The field's text before and after the caret. */
@@ -18,13 +19,18 @@ export type Pasted = { readonly text: string } | { readonly items: readonly NewI
 
 /**
  * `onpaste` handler for an item field. Inserts a single line itself. For a list, calls `add` with items that include
- * the field's existing text.
+ * the field's existing text. A table goes to `preview`, where the user sees which of its columns are imported.
  */
 export function handlePaste(
   event: ClipboardEvent & { readonly currentTarget: HTMLTextAreaElement },
   add: (items: readonly NewItem[]) => void,
+  preview: (table: string) => void,
 ): void {
   const text = event.clipboardData?.getData('text/plain') ?? ''
+  if (hasTable(text)) {
+    event.preventDefault()
+    return preview(text)
+  }
   const ticked = tickedIn(event.clipboardData?.getData('text/html') ?? '')
   const { value, selectionStart, selectionEnd } = event.currentTarget
   const pasted = pastedInto({ before: value.slice(0, selectionStart), after: value.slice(selectionEnd) }, text, ticked)

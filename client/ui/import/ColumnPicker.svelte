@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Lets the user correct which columns of a table hold the items, their ticks and their sections. */
+  /** Lets the user correct which columns of a table hold the items, their amounts, ticks and sections. */
   import Choice from '../components/Choice.svelte'
   import { IMPORT_EXPORT } from '../messages/import-export.ts'
   import type { ColumnChoice } from './column-choice.svelte.ts'
@@ -12,6 +12,10 @@
 
   function chooseItems(value: string): void {
     choice.items = Number(value)
+  }
+
+  function chooseAmounts(value: string): void {
+    choice.amounts = value === NONE ? null : Number(value)
   }
 
   function chooseDone(value: string): void {
@@ -30,6 +34,16 @@
       label={IMPORT_EXPORT.column}
       options={optionsOf(table.columns)}
       bind:value={() => String(choice.items), chooseItems}
+    />
+  </div>
+{/if}
+{#if table.amounts.length > 0}
+  <div>
+    <span>{IMPORT_EXPORT.amountColumn}</span>
+    <Choice
+      label={IMPORT_EXPORT.amountColumn}
+      options={[{ value: NONE, label: IMPORT_EXPORT.noColumn }, ...optionsOf(table.amounts)]}
+      bind:value={() => String(choice.amounts ?? NONE), chooseAmounts}
     />
   </div>
 {/if}

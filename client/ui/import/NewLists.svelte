@@ -38,6 +38,7 @@
   let taken = $derived(
     lists.flatMap(({ list, items, why, isLeft }) => (why === null && !isLeft ? [{ name: list.name, items }] : [])),
   )
+  let unread = $derived(lists.flatMap(({ choice, isLeft }) => (isLeft ? [] : (choice?.unread ?? []))))
   let text = $derived(sources.text || sources.good.map((source) => source.text).join('\n'))
   /** The text in which the user does not want to look for links. */
   let plainText = $state<string | null>(null)
@@ -68,7 +69,7 @@
 
 <Sheet title={IMPORT_EXPORT.import} {onclose}>
   <p>{links === null ? EVERYTHING.importedAsNew : MOVE.found}</p>
-  <SourcePicker {sources} />
+  <SourcePicker {sources} unread={links === null ? unread : []} />
   <UncertainNote
     isShown={links === null && lists.some(({ list, why, isLeft }) => list.uncertain && why === null && !isLeft)}
   />

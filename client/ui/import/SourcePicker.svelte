@@ -1,14 +1,21 @@
 <script lang="ts">
   /** The import dialogs' paste field and file picker. Shows the chosen files, and why any of them cannot be read. */
   import Icon from '../components/Icon.svelte'
+  import type { Unread } from '../../import/types.ts'
   import { IMPORT_EXPORT, importFailureText } from '../messages/import-export.ts'
   import EncodingPicker from './EncodingPicker.svelte'
   import type { Sources } from './sources.svelte.ts'
   import { pasteWithTicks } from './paste-with-ticks.ts'
   import UnreadNote from './UnreadNote.svelte'
 
-  /** `about`: a summary shown after the names of successfully read files. */
-  let { sources, about = '' }: { sources: Sources; about?: string } = $props()
+  interface Props {
+    sources: Sources
+    /** What the chosen columns of tables leave out. */
+    unread: readonly Unread[]
+    /** A summary shown after the names of successfully read files. */
+    about?: string
+  }
+  let { sources, unread, about = '' }: Props = $props()
 
   const REFUSALS_SHOWN = 100
   let picker = $state<HTMLInputElement | null>(null)
@@ -80,7 +87,7 @@
     {#if sources.refused.length > REFUSALS_SHOWN}<p>…</p>{/if}
   </div>
 {/if}
-<UnreadNote unread={sources.unread} />
+<UnreadNote unread={[...sources.unread, ...unread]} />
 
 <style>
   textarea {

@@ -7,7 +7,17 @@
   let { unread }: { unread: readonly Unread[] } = $props()
 
   /** What the user is most likely to miss comes first. */
-  const REASONS: readonly Unread['why'][] = ['unknown', 'hidden', 'deleted', 'aside', 'event', 'media', 'copy']
+  const REASONS: readonly Unread['why'][] = [
+    'unknown',
+    'row',
+    'column',
+    'hidden',
+    'deleted',
+    'aside',
+    'event',
+    'media',
+    'copy',
+  ]
   const SHOWN = { atFirst: 3, onRequest: 1_000, characters: 60 }
   let groups = $derived(
     REASONS.flatMap((why) => {

@@ -107,6 +107,7 @@
       typed: ontyped,
       enter: submit,
       lines: (lines) => add(itemsOf(lines), text),
+      table: (table) => controls.openImport(table),
     })
 
   /** Keep the focus in the field when the button is pressed. Otherwise a phone's keyboard would close. */
@@ -215,7 +216,13 @@
       {onfocus}
       {onblur}
       {onkeydown}
-      onpaste={(event) => handlePaste(event, (items) => add(items, text))}
+      onpaste={(event) =>
+        handlePaste(
+          event,
+          (items) => add(items, text),
+          (table) => controls.openImport(table),
+        )
+      }
       data-add
       {@attach attachInput}
       {@attach refuseHugeText((text) => controls.showToast(text))}

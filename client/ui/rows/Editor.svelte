@@ -54,6 +54,7 @@
         else controls.openLine(at === 0 && editing.what === 'item' && editing.text !== '' ? 'above' : 'below')
       },
       lines: (text) => controls.pasteItems(itemsOf(text)),
+      table: (text) => controls.pasteTable(text),
     })
 
   /** Publishes the caret position to other users. */
@@ -223,7 +224,13 @@
     autocomplete="off"
     value={editing.text}
     {onkeydown}
-    onpaste={(event) => handlePaste(event, (items) => controls.pasteItems(items))}
+    onpaste={(event) =>
+      handlePaste(
+        event,
+        (items) => controls.pasteItems(items),
+        (table) => controls.pasteTable(table),
+      )
+    }
     {onblur}
     {@attach attachInput}
     {@attach refuseHugeText((text) => controls.showToast(text))}

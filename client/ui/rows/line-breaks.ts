@@ -2,6 +2,7 @@
  * Some phone keyboards insert a line break instead of sending an Enter key. This module detects that and treats it as
  * Enter.
  */
+import { hasTable } from '../../text/tables.ts'
 
 export type InsertedBreak =
   /** An Enter at offset `at`. `text` does not include the line break. */
@@ -11,17 +12,22 @@ export type InsertedBreak =
 
 /** The line break that the change from `before` to `after` inserted, or null. */
 export function insertedBreak(before: string, after: string): InsertedBreak | null {
-  const most = Math.min(before.length, after.length)
-  let head = 0
-  while (head < most && before[head] === after[head]) head++
-  let tail = 0
-  while (tail < most - head && before.at(-1 - tail) === after.at(-1 - tail)) tail++
-  const typed = after.slice(head, after.length - tail)
+  const { head, typed } = insertion(before, after)
   const first = typed.indexOf('\n')
   if (first < 0) return null
   if (first < typed.length - 1) return { is: 'lines', text: after }
   const at = head + first
   return { is: 'enter', text: after.slice(0, at) + after.slice(at + 1), at }
+}
+
+/** The text that the change from `before` to `after` inserted, and its offset. */
+function insertion(before: string, after: string): { readonly head: number; readonly typed: string } {
+  const most = Math.min(before.length, after.length)
+  let head = 0
+  while (head < most && before[head] === after[head]) head++
+  let tail = 0
+  while (tail < most - head && before.at(-1 - tail) === after.at(-1 - tail)) tail++
+  return { head, typed: after.slice(head, after.length - tail) }
 }
 
 export interface InputHandlers {
@@ -30,17 +36,25 @@ export interface InputHandlers {
   readonly typed: (text: string) => void
   readonly enter: (at: number) => void
   readonly lines: (text: string) => void
+  /** Gets only the inserted table. The field returns to its previous text. */
+  readonly table: (text: string) => void
 }
 
 /** Handles input events on a field. Returns a cleanup function. */
-export function handleInput(field: HTMLTextAreaElement, { text, typed, enter, lines }: InputHandlers): () => void {
+export function handleInput(
+  field: HTMLTextAreaElement,
+  { text, typed, enter, lines, table }: InputHandlers,
+): () => void {
   const onInput = (event: Event): void => {
     const inserted = insertedBreak(text(), field.value)
     if (inserted === null) return typed(field.value)
     // The field must not be modified during IME composition. Another event follows when it ends.
     if (event instanceof InputEvent && event.isComposing) return
-    if (inserted.is === 'lines') lines(inserted.text)
-    else {
+    if (inserted.is === 'lines') {
+      const added = insertion(text(), field.value).typed
+      if (hasTable(added)) table(added)
+      else lines(inserted.text)
+    } else {
       field.value = inserted.text
       field.setSelectionRange(inserted.at, inserted.at)
       typed(inserted.text)
