@@ -36,8 +36,8 @@ export interface InputHandlers {
   readonly typed: (text: string) => void
   readonly enter: (at: number) => void
   readonly lines: (text: string) => void
-  /** Gets only the inserted table. The field returns to its previous text. */
-  readonly table: (text: string) => void
+  /** Gets only the inserted table. The field returns to its previous text. If omitted, a table is `lines`. */
+  readonly table?: (text: string) => void
 }
 
 /** Handles input events on a field. Returns a cleanup function. */
@@ -52,7 +52,7 @@ export function handleInput(
     if (event instanceof InputEvent && event.isComposing) return
     if (inserted.is === 'lines') {
       const added = insertion(text(), field.value).typed
-      if (hasTable(added)) table(added)
+      if (table !== undefined && hasTable(added)) table(added)
       else lines(inserted.text)
     } else {
       field.value = inserted.text
