@@ -1,4 +1,5 @@
 /** Reads CSV exports of known list apps, whose columns also describe lists, subtasks and task types. */
+import { cleanLine } from '../text/clean.ts'
 import type { ImportedList, ReportUnread } from './types.ts'
 import { withoutFormatting } from './markdown.ts'
 import { withoutBins } from './discarded.ts'
@@ -52,7 +53,9 @@ export function listsInRows(
   const tasks = body
     .map((row): Row => {
       const task = withoutStrikes(Object.fromEntries(names[at]!.map((name, column) => [name, row[column] ?? ''])))
-      const { title = '' } = task
+      const { title = '', content = '', cardname = '', type = '' } = task
+      if (!isTask(task) && /^note$/i.test(type)) report({ name: cleanLine(content), why: 'aside' })
+      if (title + content + cardname === '') report({ name: cleanLine(row.filter(Boolean).join(', ')), why: 'row' })
       return title === '' ? task : { ...task, title: withAmount(title, row, amounts) }
     })
     .filter(isTask)

@@ -157,3 +157,10 @@ describe('a CSV table with amounts', () => {
     })
   })
 })
+
+test('an app’s export names its comments and its rows without a title', async () => {
+  const todoist = await read('TYPE,CONTENT,INDENT\nmeta,view_style=list,\ntask,Tent,1\nnote,Ask Ben,\n', 'trip.csv')
+  expect(todoist.left).toEqual(['aside: Ask Ben'])
+  const other = await read('Title,List,Quantity\nPegs,Trip,12\n,Trip,3\n', 'trip.csv')
+  expect(other.left).toEqual(['row: Trip, 3'])
+})
