@@ -6,7 +6,7 @@
   import { keepClear } from '../browser/keep-clear.ts'
   import Icon from './Icon.svelte'
   import UserText from './UserText.svelte'
-  import type { ToastButton } from '../list/toast-actions.ts'
+  import type { ToastButton } from '../list/toast-queue.svelte.ts'
   import { GENERAL } from '../messages/general.ts'
 
   interface Props {

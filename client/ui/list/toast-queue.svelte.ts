@@ -3,9 +3,13 @@
  * replaces the one before it. Only a warning of possibly lost edits waits, and returns afterwards.
  */
 import type { Toast, ToastId } from '../../view.ts'
-import type { ToastButton } from './toast-actions.ts'
 
-export interface LocalToast {
+export interface ToastButton {
+  readonly label: string
+  readonly act: () => void
+}
+
+interface LocalToast {
   readonly is: 'local'
   readonly text: string
   readonly buttons: readonly ToastButton[]
