@@ -194,17 +194,22 @@ test(
   },
 )
 
-test('the Deleted items sheet states its limit, and restores an item', { timeout: 60_000 }, async () => {
-  await open('state=list')
-  await page.getByRole('button', { name: 'List menu' }).click()
-  await page.getByRole('menuitem', { name: 'More' }).click()
-  await page.getByRole('menuitem', { name: 'Deleted items…' }).click()
-  const sheet = page.getByRole('dialog', { name: 'Deleted items' })
-  await sheet.getByText('Ben deleted this, yesterday').waitFor()
-  expect(await sheet.innerText()).toContain(`Only the last ${LIMITS.tombstones.toLocaleString('en')} deleted items`)
-  await sheet.getByRole('button', { name: 'Restore: Hammock' }).click()
-  await expect.poll(items).toContain('Hammock')
-})
+test(
+  'the Deleted items sheet says who deleted, states its limit, and restores an item',
+  { timeout: 60_000 },
+  async () => {
+    await open('state=list')
+    await page.getByRole('button', { name: 'List menu' }).click()
+    await page.getByRole('menuitem', { name: 'More' }).click()
+    await page.getByRole('menuitem', { name: 'Deleted items…' }).click()
+    const sheet = page.getByRole('dialog', { name: 'Deleted items' })
+    await sheet.getByText('Ben deleted this, yesterday').waitFor()
+    expect(await sheet.innerText()).toContain('You deleted this, yesterday')
+    expect(await sheet.innerText()).toContain(`Only the last ${LIMITS.tombstones.toLocaleString('en')} deleted items`)
+    await sheet.getByRole('button', { name: 'Restore: Hammock' }).click()
+    await expect.poll(items).toContain('Hammock')
+  },
+)
 
 describe('importing items', { timeout: 60_000 }, () => {
   const MARKET =

@@ -112,6 +112,7 @@
 {:else if controls.sheet === 'deleted'}
   <DeletedSheet
     items={view.deleted()}
+    me={view.me}
     onback={(id) => controls.restore(id)}
     onhistory={(id) => controls.showHistory(id)}
     {onclose}
