@@ -77,6 +77,38 @@ describe('UI 5 taking items', { timeout: 60_000 }, () => {
     await expect.poll(() => actions(page)).toEqual([take('s1.8')])
   })
 
+  test.each(['en-US', 'ar-EG'])(
+    "on a phone, the holder's name appears and moves no text, with locale %s",
+    async (locale) => {
+      const page = await openPage('state=list', true, locale)
+      const places = () =>
+        page
+          .locator('[data-item] .text')
+          .evaluateAll((all) => all.map((one) => JSON.stringify(one.getBoundingClientRect())))
+      const before = await places()
+      const names = ['Ben', 'Maximiliane von Hohenberg', 'عبد الرحمن بن محمد', 'ليلى', 'Grandma', 'たかはし', 'Sophie']
+      await page.evaluate((all) => {
+        const flag = { hue: 'plum', pattern: 'disc' } as const
+        window.fake.remote((items) =>
+          items.map((item, at) => {
+            const by = { id: `${at}`, name: all[at % all.length]!, flag }
+            return { ...item, holder: { by, take: `t.${at}`, me: at === 3, asked: false, wasFirst: false } }
+          }),
+        )
+      }, names)
+      for (const [at, name] of names.entries()) {
+        const row = page.locator('[data-item]').nth(at)
+        const label = row.getByText(name, { exact: true }).filter({ visible: true })
+        await expect.poll(() => label.count()).toBe(1)
+        const [inner, outer] = [(await label.boundingBox())!, (await row.boundingBox())!]
+        expect(inner.x).toBeGreaterThanOrEqual(outer.x)
+        expect(inner.x + inner.width).toBeLessThanOrEqual(outer.x + outer.width)
+        expect(inner.y + inner.height).toBeLessThanOrEqual(outer.y + outer.height)
+      }
+      expect(await places()).toEqual(before)
+    },
+  )
+
   test('no control offers to take an item while the list is at a level without takes', async () => {
     const page = await openPage('state=list')
     await page.evaluate(() => {

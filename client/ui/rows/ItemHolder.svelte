@@ -1,7 +1,7 @@
 <script lang="ts">
   /**
-   * Shows who has taken the item: a flag at the end of the row and a margin note. Clicking one's own flag releases the
-   * take.
+   * Shows who has taken the item: a flag at the end of the row and a margin note, or the name below the flag if
+   * there is no margin. Clicking one's own flag releases the take.
    */
   import Flag from '../cluster/Flag.svelte'
   import type { Controls } from '../list/controls.svelte.ts'
@@ -10,6 +10,7 @@
   import type { Holder, Item } from '../../view.ts'
   import { authorName } from '../messages/general.ts'
   import { holderText, TAKING } from '../messages/taking.ts'
+  import { withoutIsolates } from '../messages/user-text.ts'
 
   interface Props {
     item: Item
@@ -23,7 +24,10 @@
 </script>
 
 {#snippet flag()}
-  {#if holder.by === null}<Icon name="hand" />{:else}<Flag flag={holder.by.flag} />{/if}
+  <i>
+    {#if holder.by === null}<Icon name="hand" />{:else}<Flag flag={holder.by.flag} />{/if}
+  </i>
+  <span class="name" dir="auto" translate="no" aria-hidden="true">{withoutIsolates(authorName(holder.by))}</span>
 {/snippet}
 
 {#if !quiet}
@@ -38,10 +42,10 @@
       data-name={authorName(holder.by)}
       onclick={() => controls.take(item.id)}
     >
-      <i>{@render flag()}</i>
+      {@render flag()}
     </button>
   {:else}
-    <span class="held" data-held data-name={authorName(holder.by)}><i>{@render flag()}</i></span>
+    <span class="held" data-held data-name={authorName(holder.by)}>{@render flag()}</span>
   {/if}
 {/if}
 <span class={[quiet ? 'hide' : 'say', { mine: holder.me && !holder.asked }]} id="held-{item.id}">
@@ -76,6 +80,31 @@
   .held.asked i {
     background: none;
     opacity: 0.6;
+  }
+  .name {
+    display: none;
+  }
+  /* The name takes no space from the text, because rows must not move when somebody takes an item. */
+  @media screen and (max-width: 59.99rem) {
+    .held {
+      place-content: center;
+      grid-template-columns: 100%;
+    }
+    i {
+      height: calc(22 * var(--dot));
+    }
+    .name {
+      display: block;
+      max-width: 40px;
+      overflow: hidden;
+      color: var(--ink-2);
+      font-size: calc(11 * var(--dot));
+      line-height: 1.4;
+      letter-spacing: -0.02em;
+      white-space: nowrap;
+      text-overflow: ellipsis;
+      user-select: none;
+    }
   }
   .say {
     color: var(--ink-3);
