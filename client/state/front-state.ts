@@ -57,6 +57,12 @@ export class FrontState {
     this.problem = problem
   }
 
+  /** Removes the problem at once, so that a repeated failure can be told from the earlier one. */
+  clearProblem(): void {
+    this.problem = null
+    this.#screen = { ...this.#screen, problem: null }
+  }
+
   showError(error: unknown): void {
     // The front page may still be reading its lists, and then draws this problem with them.
     this.problem = problemOf(error)

@@ -121,6 +121,7 @@ export class Page {
     const isOpening = this.#router.secret !== null && this.#router.list === null
     if (this.#isCreating || isOpening) return
     this.#isCreating = true
+    this.#front.clearProblem()
     const created = await this.#lists()
       .then(({ createList }) => createList(this.#browser, name, isPractice))
       .finally(() => (this.#isCreating = false))

@@ -29,6 +29,16 @@ test('submitting a name again and again until its list shows creates one list', 
     }
   }))
 
+test('text that is typed right after the name arrives in the new list', () =>
+  environment.play(async (scenario) => {
+    const { page } = await scenario.open('C', 'C1')
+    await fieldOf(page).focus()
+    await page.keyboard.type('Camping\nTent\nsleeping bags\nRope')
+    await page.getByRole('heading', { name: 'Camping', exact: true }).waitFor()
+    await expect.poll(() => page.locator('[data-item] .text').allInnerTexts()).toEqual(['Tent', 'sleeping bags'])
+    expect(await page.getByRole('combobox', { name: 'Add an item' }).inputValue()).toBe('Rope')
+  }))
+
 test('K16a: sixty links pasted as the name of a new list all arrive with their names', () =>
   environment.play(async (scenario) => {
     const { page } = await scenario.open('B', 'B1')

@@ -12,6 +12,7 @@
   import ImportStatus from './ImportStatus.svelte'
   import PracticeLink from './PracticeLink.svelte'
   import { isLinesOfList } from './pasted-text.ts'
+  import { dropFailedTypeAhead, failTypeAhead, startTypeAhead } from './type-ahead.ts'
   import { cleanLine } from '../../text/clean.ts'
   import { isInViewport } from '../browser/focus-recovery.ts'
   import { ScrollAnchor } from '../browser/scroll-anchor.ts'
@@ -46,6 +47,10 @@
   $effect(() => {
     if (isFirst && document.activeElement === document.body) field?.focus({ preventScroll: true })
   })
+  $effect(() => {
+    if (screen.problem !== null) failTypeAhead(field)
+  })
+  $effect(() => dropFailedTypeAhead)
   let menu = $state.raw<{ readonly of: 'page' | ListSummary; readonly opener: HTMLElement } | null>(null)
   let sheet = $state.raw<
     | { readonly is: 'link' | 'name' | 'language' | 'save-all' | 'move' }
@@ -70,6 +75,9 @@
     const { links } = screen.linksIn(text)
     // Several links stay on the front page, where the field is then free for a name.
     if (links.length > 1) name = ''
+    // A tap on *Create* must not open a phone's keyboard.
+    const canType = document.activeElement === field || !matchMedia('(pointer: coarse)').matches
+    if (links.length === 0 && canType) startTypeAhead()
     onaction(links.length > 0 ? { do: 'open', link: text } : { do: 'create', name: text })
   }
 
@@ -362,6 +370,27 @@
   /* Keeps the whole placeholder visible on a phone with a large font size. */
   input::placeholder {
     font-size: min(1em, 8.5vw);
+  }
+  /* Invisible until it has text. At the top, because a phone's keyboard covers the bottom. */
+  :global(.type-ahead) {
+    position: fixed;
+    inset: var(--s2) var(--s4) auto;
+    z-index: 20;
+    width: min(24rem, 100% - 2 * var(--s4));
+    margin-inline: auto;
+    padding: var(--s2) var(--s3);
+    border: 0;
+    border-radius: var(--r2);
+    background: var(--raised);
+    color: var(--ink);
+    box-shadow: var(--lift-2);
+    font: inherit;
+    font-size: var(--text-row);
+    resize: none;
+  }
+  :global(.type-ahead:not(.typed)) {
+    opacity: 0;
+    pointer-events: none;
   }
   .status {
     margin-bottom: var(--s4);

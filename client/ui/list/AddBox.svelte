@@ -11,6 +11,7 @@
   import { isSticking, ListEnd } from './list-end.svelte.ts'
   import { chosenHeading, LIST_END, typedLines, type TypedHeading } from './placement.ts'
   import Suggestions from './Suggestions.svelte'
+  import { finishTypeAhead } from '../front/type-ahead.ts'
   import { handleInput } from '../rows/line-breaks.ts'
   import { FOCUS_TARGET } from '../rows/steady-order.svelte.ts'
   import { narrow } from '../browser/clipboard-and-files.ts'
@@ -25,11 +26,21 @@
 
   let { controls, empty }: { controls: Controls; empty: boolean } = $props()
 
-  /** Focuses the field when the list is empty, except on a phone, where the keyboard would cover the page. */
-  function focusIfEmpty(box: HTMLTextAreaElement): void {
-    if (untrack(() => empty) && !narrow.matches && document.activeElement === document.body) {
-      box.focus({ preventScroll: true })
-    }
+  /**
+   * Continues what the user has typed since naming the list. Otherwise focuses the field of an empty list, except on a
+   * phone, where the keyboard would cover the page.
+   */
+  function takeFocus(box: HTMLTextAreaElement): () => void {
+    const cancel = finishTypeAhead(box, takeTypedAhead)
+    if (empty && !narrow.matches && document.activeElement === document.body) box.focus({ preventScroll: true })
+    return cancel
+  }
+
+  /** A list with items is not the new one, so nothing is added to it unasked. */
+  function takeTypedAhead(typed: string): void {
+    const finished = empty ? typed.slice(0, typed.lastIndexOf('\n') + 1) : ''
+    if (finished.trim() !== '') add(typedLines(finished))
+    drafts.putBack(typed.slice(finished.length))
   }
 
   /** These keys return from a suggestion to the typed text. */
@@ -226,7 +237,7 @@
       data-add
       {@attach attachInput}
       {@attach refuseHugeText((text) => controls.showToast(text))}
-      {@attach focusIfEmpty}
+      {@attach (box) => untrack(() => takeFocus(box))}
     ></textarea>
   </span>
   <span class={['there', { shown: duplicate !== null }]}>

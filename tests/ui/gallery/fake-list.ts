@@ -29,6 +29,8 @@ export class FakeList {
   readonly actions: Action[] = []
   /** The user's caret, as it would be sent to other tabs. */
   caret: Caret | null = null
+  /** With false, the test shows what follows the creation of a list. */
+  opensNewLists = true
   readonly #publish: (screen: Screen) => void
   readonly #agreeAfter: number
   #undoStack: { readonly items: readonly Item[]; readonly textBeforePaste?: string | undefined }[] = []
@@ -182,7 +184,7 @@ export class FakeList {
   }
 
   #onFront(action: Action): void {
-    if (action.do === 'create') {
+    if (action.do === 'create' && this.opensNewLists) {
       this.show({ ...list({ list: { at: 'here', name: action.name, items: [] } }), link: `${LINK}2` })
     }
     if (action.do === 'open' && this.screen.at === 'front') this.show({ ...this.screen, problem: 'not-a-link' })
