@@ -18,10 +18,6 @@ export class ItemArray {
   #byId = new Map<ItemId, Item>()
   #source: { readonly list: List; readonly version: number } | null = null
 
-  find(id: ItemId): Item | undefined {
-    return this.#byId.get(id)
-  }
-
   /**
    * `stale`: the items to render again even if the list has not changed them. Returns the same array if no item changed
    * or moved.
@@ -37,7 +33,7 @@ export class ItemArray {
 
   #rebuild(list: List, render: Render): void {
     const before = this.#items
-    const items = list.view().items.map((item) => render(item, this.find(item.id)))
+    const items = list.view().items.map((item) => render(item, this.#byId.get(item.id)))
     if (items.length === before.length && items.every((item, at) => item === before[at])) return
     this.#items = items
     this.#byId = new Map(items.map((item) => [item.id, item]))
@@ -66,7 +62,7 @@ export class ItemArray {
     const run: Item[] = []
     let slot: Slot | null = last
     for (; slot !== null && (slot.deleted || unplaced.delete(slot.item.id)); slot = slot.previous) {
-      if (!slot.deleted) run.push(render(slot.item, this.find(slot.item.id)))
+      if (!slot.deleted) run.push(render(slot.item, this.#byId.get(slot.item.id)))
     }
     items.splice(slot === null ? 0 : this.#indexIn(items, slot.item.id) + 1, 0, ...run.toReversed())
     for (const item of run) this.#byId.set(item.id, item)

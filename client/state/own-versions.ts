@@ -102,6 +102,11 @@ export class OwnVersions {
     for (const item of items) this.#refusals.delete(item)
   }
 
+  /** Shows these rows below another one. */
+  setAnchor(rows: readonly RefusedItem[], after: ItemId | null): void {
+    this.#refusals.setAnchor(new Set(rows.map(({ item }) => item.id)), after)
+  }
+
   #store(change: OfferChange): void {
     const current = this.offers.all.find(({ item }) => item === change.item)
     const offer = changed(current, change)

@@ -1,6 +1,7 @@
 /** Refused text is stored until its author resubmits or dismisses it. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { Edits } from '../../client/state/edits.ts'
+import { withRefused } from '../../client/state/items.ts'
 import { Refusals } from '../../client/state/refused-edits.ts'
 import { forgetKey } from '../../client/storage/web-storage.ts'
 import { ListClient } from '../../shared/list-client/list-client.ts'
@@ -43,6 +44,32 @@ test('refused text survives a reload, is shared by all tabs, and disappears from
   expect(shown(open('another'))).toEqual([])
   forgetKey('room')
   expect(shown(open())).toEqual([])
+})
+
+/** The first word of each row that the page shows. */
+const rowsOf = (edits: Edits): readonly string[] =>
+  withRefused(edits.view().overlay.items, edits.shownVersions.refused).map(({ text }) => text.split(' ')[0]!)
+
+test('several refused texts are shown in the order in which they were written', async () => {
+  const edits = (await pages()).open()
+  edits.add(
+    null,
+    ['Rope', ...LONG, 'Map'].map((text) => ({ text, done: false })),
+  )
+  expect(rowsOf(edits)).toEqual(['Rope', 'Tent', 'Stove', 'Map'])
+})
+
+test('refused texts keep their order while they are added again one by one', async () => {
+  const edits = (await pages()).open()
+  const status = { is: 'refused', why: 'deleted', by: null } as const
+  for (const text of ['Tent', 'Stove', 'Map']) {
+    new Refusals('room').set(text, { item: { id: text, text, revision: 0, done: false, status }, after: null })
+  }
+  for (const id of ['Stove', 'Tent', 'Map']) {
+    edits.resubmit(id)
+    expect(rowsOf(edits)).toEqual(['Tent', 'Stove', 'Map'])
+  }
+  expect(edits.shownVersions.refused).toEqual([])
 })
 
 test('damaged localStorage counts as no refused texts, and without localStorage they last as long as the page', async () => {

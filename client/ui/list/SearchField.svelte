@@ -5,11 +5,12 @@
   import Icon from '../components/Icon.svelte'
   import type { Controls } from './controls.svelte.ts'
   import { GENERAL } from '../messages/general.ts'
+  import { isListed } from './item-index.ts'
   import { ITEM } from '../messages/items.ts'
 
   let { controls, onclose }: { controls: Controls; onclose: () => void } = $props()
 
-  let found = $derived(controls.visible.filter(({ heading }) => !heading).length)
+  let found = $derived(controls.visible.filter((item) => !item.heading && isListed(item)).length)
 
   function onkeydown(event: KeyboardEvent): void {
     if (event.isComposing) return

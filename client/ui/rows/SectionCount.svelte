@@ -1,12 +1,13 @@
 <script lang="ts">
   /** How many of a section's items are done, hidden ones included: "3 of 7 done". */
   import type { Controls } from '../list/controls.svelte.ts'
+  import { isListed } from '../list/item-index.ts'
   import type { ItemId } from '../../view.ts'
   import { SECTIONS } from '../messages/items.ts'
 
   let { heading, controls }: { heading: ItemId; controls: Controls } = $props()
 
-  let items = $derived(controls.sectionItems.get(heading) ?? [])
+  let items = $derived(controls.sectionItems.get(heading)?.filter(isListed) ?? [])
   let done = $derived(items.filter((item) => item.done).length)
 </script>
 
