@@ -69,8 +69,10 @@ export async function unsubscribe(id: string): Promise<void> {
 /**
  * Until `signal` aborts, closes the notification whenever the page is shown, and lets a tap focus this page instead of
  * opening another. The worker finds it by a lock that names its client id, which only the worker knows.
+ * `previous` is aborted only once that lock is held, because a page may freeze at any moment.
  */
-export async function attachPage(id: string, signal: AbortSignal): Promise<void> {
+export async function attachPage(id: string, signal: AbortSignal, previous?: AbortController | null): Promise<void> {
+  signal.addEventListener('abort', () => previous?.abort())
   const [registration] = await registrationsOf(id)
   if (registration === undefined || signal.aborted) return
   const closeIfShown = (): unknown => document.hidden || closeNotifications(registration)
@@ -80,7 +82,10 @@ export async function attachPage(id: string, signal: AbortSignal): Promise<void>
   const { port1, port2 } = new MessageChannel()
   port1.addEventListener('message', ({ data: client }) => {
     port1.close()
-    void navigator.locks.request(`${registration.scope} ${client}`, { mode: 'shared' }, () => aborted)
+    void navigator.locks.request(`${registration.scope} ${client}`, { mode: 'shared' }, () => {
+      previous?.abort()
+      return aborted
+    })
   })
   port1.start()
   registration.active?.postMessage('client-id', [port2])

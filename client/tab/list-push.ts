@@ -91,9 +91,9 @@ export class ListPush {
     }
     setPushChoice(room, address)
     if (this.#isClosed) return
-    this.#attachment.controller?.abort()
+    const previous = this.#attachment.controller
     this.#attachment.controller = new AbortController()
-    await attachPage(room, this.#attachment.controller.signal)
+    await attachPage(room, this.#attachment.controller.signal, previous)
   }
 
   /** Call whenever the list may have changed, but not within a node's step. */
