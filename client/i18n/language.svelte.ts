@@ -3,7 +3,7 @@
  * language changes. English is bundled with the page; the other dictionaries load on demand.
  */
 import { read, write } from '../storage/web-storage.ts'
-import { browserLanguages } from './browser-languages.ts'
+import { browserLanguages, LANGUAGE_KEY } from './browser-languages.ts'
 import { en, type Texts } from './en.ts'
 
 /** Each language's native name. */
@@ -28,7 +28,6 @@ const LOADERS: { readonly [code in Code]: () => Promise<Texts> } = {
 }
 
 const RIGHT_TO_LEFT: ReadonlySet<Code> = new Set(['ar'])
-const STORAGE_KEY = 'flotilla-language'
 
 const isCode = (code: string | null | undefined): code is Code =>
   code !== null && code !== undefined && Object.hasOwn(LANGUAGES, code)
@@ -53,14 +52,14 @@ class Language {
 
   /** Loads the initial language before the first render. Returns null if no dictionary needs loading. */
   init(): Promise<void> | null {
-    const stored = read('localStorage', STORAGE_KEY)
+    const stored = read('localStorage', LANGUAGE_KEY)
     this.#choice = isCode(stored) ? stored : 'browser'
     return this.#wanted === 'en' ? null : this.#load()
   }
 
   async choose(choice: Choice): Promise<void> {
     this.#choice = choice
-    write('localStorage', STORAGE_KEY, choice === 'browser' ? null : choice)
+    write('localStorage', LANGUAGE_KEY, choice === 'browser' ? null : choice)
     await this.#load()
   }
 

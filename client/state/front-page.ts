@@ -8,6 +8,7 @@ import { readLinks } from '../../shared/wire/link-list.ts'
 import type { Browser } from '../tab/browser.ts'
 import type { createList } from '../tab/create-list.ts'
 import { KeeperMemory } from '../tab/keeper-memory.ts'
+import { pruneFrames } from '../storage/web-storage.ts'
 import { lastShown } from '../tab/installed-app.ts'
 import { visitLock } from '../tab/locks.ts'
 import { countsOf, pruneCounts } from './list-counts.ts'
@@ -38,6 +39,7 @@ export async function summaries(browser: Browser, me: Person): Promise<readonly 
   if (locks !== null) pruneCounts(lists)
   const successors = await Promise.all(lists.map(({ room }) => storedSuccessor(registry, room, lists)))
   const current = lists.filter((_, at) => successors[at] === null)
+  if (locks !== null) pruneFrames(current)
   return Promise.all(
     current.map(async (record): Promise<StoredSummary> => {
       const { room, secret, onlyHere, members, isKept } = record

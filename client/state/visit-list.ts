@@ -1,6 +1,7 @@
 /** Runs a visit (K19) with the state of a list's own page, which stores refused texts and notifies other people. */
 import { ListVisit, type VisitEnd } from '../../shared/list-client/visit.ts'
 import type { ListRecord } from '../../shared/supervisor/ports.ts'
+import { forgetOutdatedFrame } from '../storage/frames.ts'
 import type { Browser } from '../tab/browser.ts'
 import { countsOf, storeCounts } from './list-counts.ts'
 import { ListState } from './list-state.ts'
@@ -39,7 +40,8 @@ export async function visitList(
     list.replacement.update()
     // A Stop is final, whereas a server that has lost its folder may get it back.
     const isStopped = end === 'not-kept' && onServer.isStopped
-    if (end === 'current' || isStopped) list.observe()
+    const contents = end === 'current' || isStopped ? list.observe() : null
+    if (contents?.at === 'here') forgetOutdatedFrame(record.secret, contents)
     if (end === 'current') await Promise.race([list.push.whenLoaded(), aborted])
     await Promise.race([list.push.flush(), aborted])
   } finally {

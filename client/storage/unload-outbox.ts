@@ -2,6 +2,7 @@
  * Stores the commands of a page that is closing. Browsers drop IndexedDB writes from a page's last moments, but
  * localStorage is written when the call returns. The commands stay there until they are settled.
  */
+import { setItem } from './web-storage.ts'
 
 export interface UnsentCommand {
   readonly session: string
@@ -63,8 +64,9 @@ export class UnloadOutbox {
   }
 
   #write(key: string, command: Uint8Array): void {
+    if (this.#storage === null) return
     try {
-      this.#storage?.setItem(key, Array.from(command, (byte) => String.fromCharCode(byte)).join(''))
+      setItem(this.#storage, key, Array.from(command, (byte) => String.fromCharCode(byte)).join(''))
     } catch {
       // The quota is exhausted. The command may still reach the database.
     }

@@ -7,6 +7,9 @@ import { hash } from '../flags.ts'
 
 type StorageKind = 'localStorage' | 'sessionStorage'
 
+/** Followed by a list's key. Frames only save time, so they give way to every other value (K70). */
+export const FRAME_PREFIX = 'flotilla-frame:'
+
 export function read(kind: StorageKind, key: string): string | null {
   try {
     return globalThis[kind].getItem(key)
@@ -24,10 +27,22 @@ export function write(kind: StorageKind, key: string, value: string | null): voi
 export function tryWrite(kind: StorageKind, key: string, value: string | null): boolean {
   try {
     if (value === null) globalThis[kind].removeItem(key)
-    else globalThis[kind].setItem(key, value)
+    else setItem(globalThis[kind], key, value)
     return true
   } catch {
     return false
+  }
+}
+
+/** Deletes the frames if the value does not fit beside them. Throws if it still does not. */
+export function setItem(storage: Storage, key: string, value: string): void {
+  try {
+    storage.setItem(key, value)
+  } catch (error) {
+    const frames = Object.keys(storage).filter((other) => other.startsWith(FRAME_PREFIX))
+    if (frames.length === 0) throw error
+    for (const frame of frames) storage.removeItem(frame)
+    storage.setItem(key, value)
   }
 }
 
@@ -101,6 +116,12 @@ export function forgetKey(list: string): void {
     for (const key of keysOf(kind, 'flotilla')) if (isOfList(key)) write(kind, key, null)
   }
   for (const key of buffers.keys()) if (isOfList(key)) buffers.delete(key)
+}
+
+/** Deletes the frames of all other lists than these. It is not in frames.ts, which the front page does not load. */
+export function pruneFrames(lists: readonly { readonly secret: string }[]): void {
+  const keys = new Set(lists.map(({ secret }) => FRAME_PREFIX + keyOf(`#${secret}`)))
+  for (const key of keysOf('localStorage', FRAME_PREFIX)) if (!keys.has(key)) write('localStorage', key, null)
 }
 
 /** A storage key for a list's values that does not reveal its share link. */

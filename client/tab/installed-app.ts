@@ -9,10 +9,16 @@ export const rememberLastShown = (room: string): void => write('localStorage', L
 /** The room of the list that this browser showed last. That list may have been forgotten since. */
 export const lastShown = (): string | null => read('localStorage', LAST_SHOWN)
 
-/** Call once per page load. True only for the first page of the app's window, if its address names nothing. */
+const isInstalled = (): boolean => matchMedia('(display-mode: standalone)').matches
+
+/** True only for the first page of the app's window, if its address names nothing, and until `isAppStart` is called. */
+export function startsApp(): boolean {
+  return location.hash === '' && location.search === '' && isInstalled() && read('sessionStorage', STARTED) === null
+}
+
+/** Like `startsApp`, and notes that the window has had a page. Call once per page load. */
 export function isAppStart(): boolean {
-  if (!matchMedia('(display-mode: standalone)').matches) return false
-  const isFirstPage = read('sessionStorage', STARTED) === null
-  write('sessionStorage', STARTED, '')
-  return isFirstPage && location.hash === '' && location.search === ''
+  const isStart = startsApp()
+  if (isInstalled()) write('sessionStorage', STARTED, '')
+  return isStart
 }

@@ -3,6 +3,7 @@ import { keepsList, type KeepRequests, type RememberedStop } from '../../shared/
 import type { Status } from '../../shared/host/status.ts'
 import { isDecisionNumber, type KeepStatus } from '../../shared/signaling.ts'
 import { isKeeper, isRemoteKeeper } from '../../shared/mesh/tab-id.ts'
+import { setItem } from '../storage/web-storage.ts'
 import { read } from '../storage/web-storage.ts'
 import { LINK_REPORTED, LINK_SENT, type KeeperMemory } from './keeper-memory.ts'
 import type { LogState } from './tab-keeper.ts'
@@ -294,7 +295,7 @@ export function rememberedStop(room: string, memory: KeeperMemory): { value: Rem
         const [key, otherKey] = memory.isReadable ? [readableKey, tokenKey] : [tokenKey, readableKey]
         localStorage.removeItem(otherKey)
         if (stop === null) localStorage.removeItem(key)
-        else localStorage.setItem(key, JSON.stringify(stop))
+        else setItem(localStorage, key, JSON.stringify(stop))
       } catch {
         unstored = stop
       }

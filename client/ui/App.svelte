@@ -30,6 +30,18 @@
     if (screen !== null) document.getElementById('opening')?.remove()
   })
 
+  /** A second tab of a list first looks for the other one. The stored frame covers that moment, but no notice (K70). */
+  const LOOKING_COVERED_MS = 1_500
+  const isLooking = $derived(
+    screen?.at === 'list' && screen.view.list.at === 'looking' && screen.view.notices.length === 0,
+  )
+  const isDrawn = $derived(screen !== null)
+  $effect(() => {
+    const remove = (): void => document.getElementById('last-frame')?.remove()
+    if (isLooking) setTimeout(remove, LOOKING_COVERED_MS)
+    else if (isDrawn) remove()
+  })
+
   $effect(() => tolerateTranslation(document.body))
   $effect(keepFocus)
   $effect(ignoreStraySecondClicks)

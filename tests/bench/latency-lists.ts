@@ -4,7 +4,7 @@ import { enableKeeper } from '../support/enable-keeper.ts'
 import { oneByOne, type EditTimes } from './edits.ts'
 import { p50, round, type Figures } from './figures.ts'
 import type { Testbed } from './latency-testbed.ts'
-import { addItems, createList } from './tabs.ts'
+import { addItems, createList, pause } from './tabs.ts'
 import { openRecorded, stepsOf } from './timeline.ts'
 
 export const ITEMS = 100
@@ -41,8 +41,14 @@ export async function keptList(testbed: Testbed, kind: KeeperKind | null): Promi
   return page
 }
 
-/** Opens a list, waits until this tab's first edit is agreed and shown, and closes it. */
-export async function visit(context: BrowserContext, url: string, items: number, slowdown = 1): Promise<Figures> {
+/** Opens a list, waits until this tab's first edit is agreed and shown, and closes it `stayMs` later. */
+export async function visit(
+  context: BrowserContext,
+  url: string,
+  items: number,
+  slowdown = 1,
+  stayMs = 0,
+): Promise<Figures> {
   const page = await openRecorded(context, url, { items, slowdown })
   // A long list does not render its last row.
   const steps = items > ITEMS ? ['agreed'] : ['agreed', 'shown']
@@ -50,6 +56,7 @@ export async function visit(context: BrowserContext, url: string, items: number,
     polling: 100,
     timeout: 60_000,
   })
+  await pause(stayMs)
   return stepsOf(page).finally(() => page.close())
 }
 
@@ -83,9 +90,10 @@ export interface Reopenings {
 
 export function reopeningFigures(testbed: Testbed, name: string, { first, later: openings }: Reopenings): Figures {
   return {
-    [`latency_${name}_first_ms`]: medianOf([first], 'painted'),
+    [`latency_${name}_first_ms`]: medianOf([first], 'drawn'),
     ...openingFigures(testbed, name, openings),
     [`latency_${name}_ms`]: medianOf(openings, 'painted'),
+    [`latency_${name}_editable_ms`]: medianOf(openings, 'drawn'),
     [`latency_${name}_shown_ms`]: medianOf(openings, 'shown'),
   }
 }

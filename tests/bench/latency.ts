@@ -4,7 +4,6 @@
  */
 import type { Page } from 'playwright-core'
 import { LIMITS } from '../../shared/limits.ts'
-import { startDelayedBrowser } from './delayed-browser.ts'
 import { p50, round } from './figures.ts'
 import type { Figures } from './figures.ts'
 import { encryptedEdit, encryptedLink, encryptedTakeover, postgresEdit } from './latency-encrypted.ts'
@@ -17,20 +16,18 @@ import {
   firstVisitFigures,
   keptList,
   openingFigures,
-  reopeningFigures,
-  type Reopenings,
   timelineFigures,
   visit,
 } from './latency-lists.ts'
 import { Testbed, type SeatsKind } from './latency-testbed.ts'
 import type { LatencyCase, Options } from './options.ts'
 import { takeSeats, timeUntilSeen, untilSeen } from './seats-site.ts'
-import { addItems, closeTabs, createList, leaderFirst, openCluster, openTab, pause, untilVoters } from './tabs.ts'
+import { closeTabs, leaderFirst, openCluster, openTab, pause, untilVoters } from './tabs.ts'
 import { openRecorded, stepsOf } from './timeline.ts'
 
 const MANY_ITEMS = LIMITS.items - ITEMS
 /** Lighthouse slows a desktop processor by this factor to model a mid-range phone. */
-const PHONE_SLOWDOWN = 4
+export const PHONE_SLOWDOWN = 4
 
 const CASES: Readonly<Record<LatencyCase, (testbed: Testbed) => Promise<Figures>>> = {
   room,
@@ -42,9 +39,7 @@ const CASES: Readonly<Record<LatencyCase, (testbed: Testbed) => Promise<Figures>
       await testbed.sample(() => visitOpenList(testbed, MANY_ITEMS, testbed.options.roundTrip)),
     ),
   'keeper-link': keeperLink,
-  reopen: async (testbed) => reopeningFigures(testbed, 'reopen', await reopenings(testbed)),
   'slow-cpu': slowCpu,
-  'slow-reopen': slowReopen,
   edit,
   'keeper-edit': keeperEdit,
   'encrypted-link': encryptedLink,
@@ -122,7 +117,7 @@ async function playRoom(testbed: Testbed, kind: SeatsKind, name: string, slowdow
 }
 
 /** Opens a new room in the first browser and takes the first `count` seats. */
-function openSeats(
+export function openSeats(
   testbed: Testbed,
   kind: SeatsKind,
   name: string,
@@ -174,31 +169,6 @@ async function keeperLink(testbed: Testbed): Promise<Figures> {
   return { ...ours, latency_link_y_websocket_ms: round(p50(await testbed.sample(visitTheirs)), 0) }
 }
 
-/** Chromium writes its code cache in the background, over the first few openings of a build. */
-const CACHE_FILLING_OPENINGS = 4
-
-/** The only tab of a list is closed and opened again, in a browser whose service worker has the page. */
-async function reopenings(testbed: Testbed, slowdown = 1): Promise<Reopenings> {
-  const machine = await startDelayedBrowser(testbed.network, { storesPage: true })
-  const { context } = machine
-  try {
-    const url = await testbed.withRoundTrip(0, async () => {
-      // The service worker treats a bare loopback address as a special case.
-      const page = await createList(context, await testbed.newOrigin('app.localhost'))
-      await addItems(page, ITEMS)
-      await page.waitForFunction(() => navigator.serviceWorker.controller !== null, null, { polling: 100 })
-      await page.close()
-      return page.url()
-    })
-    const reopen = (): Promise<Figures> => visit(context, url, ITEMS, slowdown)
-    const first = await reopen()
-    for (let k = 1; k < CACHE_FILLING_OPENINGS; k++) await reopen()
-    return { first, later: await testbed.sample(reopen) }
-  } finally {
-    await machine.discard()
-  }
-}
-
 /** The openings of `room` and `link`, in a tab that is as slow as a phone. */
 async function slowCpu(testbed: Testbed): Promise<Figures> {
   const rounds = await testbed.sample(async (nth) => ({
@@ -212,27 +182,6 @@ async function slowCpu(testbed: Testbed): Promise<Figures> {
     latency_slow_room_join_y_webrtc_ms: round(p50(rounds.map(({ yjs }) => yjs)), 0),
     ...openingFigures(testbed, 'slow_link', firstVisits),
   }
-}
-
-async function slowReopen(testbed: Testbed): Promise<Figures> {
-  return {
-    ...reopeningFigures(testbed, 'slow_reopen', await reopenings(testbed, PHONE_SLOWDOWN)),
-    latency_slow_reopen_yjs_ms: round(p50(await yjsReopenings(testbed)), 0),
-  }
-}
-
-/** The Yjs page has no service worker, so it loads without network delay instead. */
-function yjsReopenings(testbed: Testbed): Promise<readonly number[]> {
-  return testbed.withRoundTrip(0, async () => {
-    const { page } = await openSeats(testbed, 'yjs', 'stored hall', ITEMS)
-    const url = page.url()
-    await pause(SETTLE_MS)
-    await page.close()
-    return testbed.sample(async () => {
-      const again = await openRecorded(testbed.browsers[0], url, { slowdown: PHONE_SLOWDOWN })
-      return timeUntilSeen(again, ITEMS).finally(() => again.close())
-    })
-  })
 }
 
 /** Three voters in three browsers. */

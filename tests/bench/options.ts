@@ -7,6 +7,7 @@ export const PARTS = [
   'core',
   'cluster',
   'latency',
+  'stored-list',
   'transfer',
   'kept-room',
   'game-list',
@@ -42,9 +43,7 @@ const LATENCY_CASES = [
   'link',
   'long-link',
   'keeper-link',
-  'reopen',
   'slow-cpu',
-  'slow-reopen',
   'edit',
   'keeper-edit',
   'encrypted-link',
@@ -157,7 +156,8 @@ export function isStored(part: Part, options: Options): boolean {
     cases.length === defaults.cases.length &&
     samples >= defaults.samples &&
     !timeline
-  return !['cluster', 'latency', 'transfer', 'kept-room', 'game-list', 'front-page'].includes(part) || isDefault
+  const delayed = ['cluster', 'latency', 'stored-list', 'transfer', 'kept-room', 'game-list', 'front-page']
+  return !delayed.includes(part) || isDefault
 }
 
 function countOf(option: string, value: string, least = 1): number {

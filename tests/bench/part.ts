@@ -32,6 +32,7 @@ const MEASURES: Readonly<Record<Part, (options: Options) => Promise<Figures>>> =
   cluster: async (options) => (await import('./cluster.ts')).cluster(options),
   latency: async (options) => (await import('./latency.ts')).latency(options),
   transfer: async (options) => (await import('./encrypted-transfer.ts')).encryptedTransfer(options),
+  'stored-list': async (options) => (await import('./stored-list.ts')).storedList(options),
   'kept-room': async (options) => (await import('./kept-room.ts')).keptRoom(options),
   'game-list': async (options) => (await import('./game-list.ts')).gameList(options),
   'front-page': async (options) => (await import('./front-page.ts')).frontPage(options),

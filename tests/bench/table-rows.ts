@@ -68,8 +68,14 @@ export function headlineRows(at: FigureLookup): readonly TableRow[] {
       'latency_slow_room_join_y_webrtc_ms',
     ),
     row(
-      'Reopening a stored list of 100 items on that processor',
+      'Reopening a stored list of 100 items on that processor, until its rows are painted',
       'latency_slow_reopen_ms',
+      'y-indexeddb',
+      'latency_slow_reopen_yjs_ms',
+    ),
+    row(
+      'The same, until it can be edited',
+      'latency_slow_reopen_editable_ms',
       'y-indexeddb',
       'latency_slow_reopen_yjs_ms',
     ),
@@ -158,6 +164,10 @@ function slowCpuRows(at: FigureLookup): readonly TableRow[] {
     versus('With the CPU slowed 4×: a newcomer to a room has its state', 'latency_slow_room_join_ms', 'ms', yWebrtc),
     versus('With the CPU slowed 4×: a first visit to a list of 100 items', 'latency_slow_link_ms', 'ms', yWebrtc),
     versus('With the CPU slowed 4×: reopening that list, until its rows are painted', 'latency_slow_reopen_ms', 'ms', [
+      'y-indexeddb',
+      'latency_slow_reopen_yjs_ms',
+    ]),
+    versus('The same, until it can be edited', 'latency_slow_reopen_editable_ms', 'ms', [
       'y-indexeddb',
       'latency_slow_reopen_yjs_ms',
     ]),

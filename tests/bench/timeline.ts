@@ -15,7 +15,9 @@ const NEW_TAB_MS = 300
 
 /**
  * Opens `url` in a new tab. A list counts as `editable` once it is unlocked and has `items` items. After the next
- * frame the tab adds one more, which is `shown` once its row is painted. The list is `painted` with its first row. `slowdown` is the factor by which the tab's main thread is slowed.
+ * frame the tab adds one more, which is `shown` once its row is painted.
+ * The list is `drawn` once its first real row is painted, and `painted` then or with its stored frame.
+ * `slowdown` is the factor by which the tab's main thread is slowed.
  */
 export async function openRecorded(
   context: BrowserContext,
@@ -48,7 +50,10 @@ export function countNextTab(context: BrowserContext): { readonly up: number; re
 export function stepsOf(page: Page): Promise<Figures> {
   return page.evaluate(() => {
     const [{ responseEnd }] = performance.getEntriesByType('navigation') as [PerformanceNavigationTiming]
-    return { html: responseEnd, ...window.steps }
+    const { frame, drawn } = window.steps
+    // Element Timing ignores shadow trees. The frame is the body's first element, so any paint with content has it.
+    const painted = frame === undefined ? drawn : performance.getEntriesByName('first-contentful-paint')[0]?.startTime
+    return { html: responseEnd, ...window.steps, ...(painted !== undefined && { painted }) }
   })
 }
 
@@ -88,10 +93,11 @@ function recordSteps(items: number): void {
     if (status.lastApplied > 0) reach('applied')
   }
   // Element Timing has the time of the frame itself. A callback after it would also wait for the page's next task.
-  new PerformanceObserver((entries) => (steps['painted'] ??= entries.getEntries()[0]!.startTime)).observe({
+  new PerformanceObserver((entries) => (steps['drawn'] ??= entries.getEntries()[0]!.startTime)).observe({
     type: 'element',
   })
   const observer = new MutationObserver(() => {
+    if (document.getElementById('last-frame') !== null) reach('frame')
     if (window.flotilla === undefined) return
     if (!('script' in steps)) window.flotilla.subscribe(onChange)
     reach('script')

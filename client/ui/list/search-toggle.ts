@@ -2,7 +2,8 @@
 import { tick } from 'svelte'
 import { rememberFocus } from '../browser/focus-recovery.ts'
 import { nearestRemaining } from '../rows/order.ts'
-import { rowElement, rowOf, scrolledRows } from '../rows/steady-order.svelte.ts'
+import { listElement, scrollToPlace, type RowPlace } from '../rows/place.ts'
+import { rowOf, scrolledRows } from '../rows/steady-order.svelte.ts'
 import type { Controls } from './controls.svelte.ts'
 import type { Item, ItemId } from '../../view.ts'
 
@@ -17,7 +18,7 @@ interface PositionBeforeSearch {
    * The first visible row and its position, as a scroll anchor: rows above it may not be laid out yet when the search
    * closes.
    */
-  readonly first: { readonly id: ItemId; readonly top: number } | null
+  readonly first: RowPlace | null
 }
 
 export class SearchToggle {
@@ -58,26 +59,14 @@ export class SearchToggle {
     this.#controls.revealed = anchor
     await tick()
     window.scrollTo({ top: from.scroll, behavior: 'instant' })
-    restoreScroll(anchor, from)
+    if (anchor !== null && from.first !== null) scrollToPlace({ id: anchor, top: from.first.top })
     from.restoreFocus()
-    // Rows that scroll into view are rendered before the next frame, so correct the position again then.
-    requestAnimationFrame(() => restoreScroll(anchor, from))
   }
 }
 
 function firstVisibleRow(): PositionBeforeSearch['first'] {
-  const rows = list()
+  const rows = listElement()
   const first = rows === null ? undefined : scrolledRows(rows).next().value
   const id = rowOf(first ?? null)
   return first === undefined || id === null ? null : { id, top: first.getBoundingClientRect().top }
 }
-
-function restoreScroll(anchor: ItemId | null, { first }: PositionBeforeSearch): void {
-  const rows = list()
-  const row = anchor === null || rows === null ? null : rowElement(rows, anchor)
-  if (row !== null && first !== null) {
-    window.scrollBy({ top: row.getBoundingClientRect().top - first.top, behavior: 'instant' })
-  }
-}
-
-const list = (): HTMLElement | null => document.querySelector<HTMLElement>('[role=list]')
