@@ -35,7 +35,8 @@ function show(html: string, { css }: StoredFrame): void {
   document.body.append(host)
   // Firefox colours a scrollbar by its element's background.
   host.style.background = getComputedStyle(body).backgroundColor
-  root.style.setProperty('--scrollbar', `${host.offsetWidth - host.clientWidth}px`)
+  // On the root, this would restyle every row.
+  root.querySelector<HTMLElement>('.add')?.style.setProperty('--scrollbar', `${host.offsetWidth - host.clientWidth}px`)
   const anchor = root.querySelector<HTMLElement>('[data-top]')
   if (anchor !== null) host.scrollTop = anchor.getBoundingClientRect().top - Number(anchor.dataset['top'])
   // After a failure to load or run, nothing else would remove it.

@@ -28,9 +28,13 @@ const PASSING_CLASSES = ['dashed', 'still', 'with-panel', 'whole', 'typed', 'ope
 const UNUSED_ATTRIBUTE = /^(?:aria-|data-(?:item|status)$|id$|role$|tabindex$|title$|translate$)/
 /** Rows above the place show if the next window is higher, and the list ends in it. */
 const ROWS_ABOVE = 2
-/** The frame scrolls like the window, so that it has the same scrollbar. It is faded, because it cannot be used. */
+/**
+ * The frame scrolls like the window, so that it has the same scrollbar. It is faded, because it cannot be used. It
+ * inherits nothing, or the page's stylesheets would restyle it when they arrive.
+ */
 const FRAME_CSS =
-  ':host{position:fixed;inset:0;z-index:1;overflow:hidden auto;direction:ltr}main,.tools{opacity:.6}' +
+  ':host{all:initial;interactivity:inert;contain:strict;position:fixed;inset:0;z-index:1;overflow:hidden auto;' +
+  'direction:ltr}main,.tools{opacity:.6}' +
   '@media (max-width:40rem){.add{margin-right:var(--scrollbar)!important}}@media print{:host{display:none}}'
 const SCOPE_CLASS = /svelte-\w+/g
 
