@@ -5,24 +5,20 @@ import { attachPage } from '../../client/network/push-subscription.ts'
 /** Attaches a page that is attached already. The worker tells it its id only when `answer` is called. */
 async function attachAgain() {
   const [previous, next] = [new AbortController(), new AbortController()]
-  const asked = Promise.withResolvers<MessagePort>()
-  const locked = Promise.withResolvers<void>()
-  const registration = {
-    scope: { endsWith: () => true },
-    active: { postMessage: (_: string, [port]: MessagePort[]) => asked.resolve(port!) },
-  }
-  const request = (_name: string, _options: object, hold: () => unknown) => locked.resolve(void hold())
+  const postMessage = vi.fn<(message: string, ports: MessagePort[]) => void>()
+  const request = vi.fn((_name: string, _options: object, hold: () => unknown) => hold())
+  const registration = { scope: { endsWith: () => true }, active: { postMessage } }
   vi.stubGlobal('navigator', { serviceWorker: { getRegistrations: async () => [registration] }, locks: { request } })
   vi.stubGlobal('document', Object.assign(new EventTarget(), { hidden: true }))
   await attachPage('room', next.signal, previous)
-  const port = await asked.promise
+  const port = postMessage.mock.lastCall![1][0]!
   onTestFinished(() => {
     port.close()
     vi.unstubAllGlobals()
   })
   const answer = (): Promise<void> => {
     port.postMessage('client')
-    return locked.promise
+    return expect.poll(() => request).toHaveBeenCalled()
   }
   return { previous, next, answer }
 }
