@@ -1,7 +1,6 @@
 /** Typing on after Enter in *Name a new list*, while the list is still being created and opened. */
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
-import type { Screen } from '../../client/view.ts'
 import { galleryPages } from './gallery-pages.ts'
 import { frame } from './long-gallery.ts'
 
@@ -21,7 +20,7 @@ async function create(isPhone = false): Promise<Page> {
 }
 
 async function show(page: Page, state: string, change: object = {}): Promise<void> {
-  await page.evaluate(([name, more]) => window.fake.show({ ...window.screens[name]!(), ...more } as Screen), [
+  await page.evaluate(([name, more]) => window.fake.show({ ...window.screens[name]!(), ...more }), [
     state,
     change,
   ] as const)

@@ -71,6 +71,7 @@ function keepFrame({ room, secret }: ShownList, controls: Controls, view: () => 
   })
   let wasHere = false
   $effect(() => {
+    // oxlint-disable-next-line typescript/no-meaningless-void-operator -- reading the state subscribes to it
     void [controls.visible, name]
     // Another tab could show the outdated frame, and so could the next page if this one is killed.
     if (wasHere || at === 'waiting' || at === 'stopped') forgetFrame(secret)
