@@ -33,7 +33,7 @@ function show(html: string, { css }: StoredFrame): void {
   const body = root.querySelector('body')!
   shadow.append(Object.assign(root, { lang: body.lang, dir: body.dir }))
   document.body.append(host)
-  // Firefox colours a scrollbar by its element's background.
+  // This shows through the scrollbar, which only takes its space.
   host.style.background = getComputedStyle(body).backgroundColor
   // On the root, this would restyle every row.
   root.querySelector<HTMLElement>('.add')?.style.setProperty('--scrollbar', `${host.offsetWidth - host.clientWidth}px`)

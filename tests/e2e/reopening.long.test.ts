@@ -63,15 +63,17 @@ async function hide(page: Page): Promise<string[]> {
 /** The code that captures a frame loads after the list. */
 const untilFrameIsStored = (page: Page) => expect.poll(() => hide(page)).toHaveLength(1)
 
-/** The texts and boxes of the title and of the rows on screen, in the frame or in the page. */
+/** The texts and boxes of the title, the rows on screen and the add box, in the frame or in the page. */
 const layoutOf = (page: Page, part: 'frame' | 'page'): Promise<string[]> =>
   page.evaluate(
     (isFrame) =>
-      [...((isFrame ? window.frameRoot : document)?.querySelectorAll('h1, .row .text') ?? [])].flatMap((element) => {
-        const { x, y, width, height } = element.getBoundingClientRect()
-        const isOnScreen = y > 56 && y < innerHeight
-        return isOnScreen ? [`${element.textContent.trim()} at ${[x, y, width, height].map(Math.round).join()}`] : []
-      }),
+      [...((isFrame ? window.frameRoot : document)?.querySelectorAll('h1, .row .text, .add .plus') ?? [])].flatMap(
+        (element) => {
+          const { x, y, width, height } = element.getBoundingClientRect()
+          const isOnScreen = y > 56 && y < innerHeight
+          return isOnScreen ? [`${element.textContent.trim()} at ${[x, y, width, height].map(Math.round).join()}`] : []
+        },
+      ),
     part === 'frame',
   )
 
@@ -203,11 +205,15 @@ test('K70: Replace link and Forget delete the frame', async () => {
   await expect.poll(() => storedFrames(page)).toEqual([])
 })
 
-test.each([100, 5_000])(
-  'K71: a list of %i items and its frame keep their place after a reload and Back, while a new tab starts at the top',
-  async (count) => {
+test.each([
+  [100, 390],
+  [5_000, 1_280],
+])(
+  'K71: %i items at %i px keep their place, also in the frame, after a reload and Back, while a new tab starts at the top',
+  async (count, width) => {
     const tab = await createList(count)
     const { page } = tab
+    await page.setViewportSize({ width, height: 720 })
     const link = page.url()
     await untilFrameIsStored(page)
     await page.getByLabel('Add an item', { exact: true }).blur()

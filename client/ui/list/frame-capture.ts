@@ -33,8 +33,8 @@ const ROWS_ABOVE = 2
  * inherits nothing, or the page's stylesheets would restyle it when they arrive.
  */
 const FRAME_CSS =
-  ':host{all:initial;interactivity:inert;contain:strict;position:fixed;inset:0;z-index:1;overflow:hidden auto;' +
-  'direction:ltr}main,.tools{opacity:.6}' +
+  ':host{all:initial;interactivity:inert;position:fixed;inset:0;z-index:1;overflow:hidden auto;' +
+  'direction:ltr;scrollbar-color:transparent transparent}main,.tools{opacity:.6}' +
   '@media (max-width:40rem){.add{margin-right:var(--scrollbar)!important}}@media print{:host{display:none}}'
 const SCOPE_CLASS = /svelte-\w+/g
 
