@@ -85,7 +85,7 @@ const ONE_TABLE = { ...NO_TABLES, ...cannot('a sheet is one table', 'csv', 'work
 const TWO_STATES = cannot('a task is either open or done', 'todoTxt')
 const KITE_AND_SAIL = { items: '✓Kite | Sail' }
 const WITHOUT_OAR = { ...KITE_AND_SAIL, unread: ['deleted: Oar'] }
-const SECTIONS = { items: '§Toys | ✓Kite | Ball | §Food | 2 Rye' }
+const SECTIONS = { items: '§Toys | ✓Kite | Ball | §Food | Rye' }
 
 const RULES: Readonly<Record<string, readonly [Partial<ImportOutcome>, Cells]>> = {
   'a ticked box ticks its item': [
@@ -275,7 +275,7 @@ const RULES: Readonly<Record<string, readonly [Partial<ImportOutcome>, Cells]>> 
   ],
   'named columns of checkbox items become sections': [SECTIONS, tables('Toys,Food', '☒ Kite,☐ Rye', '☐ Ball,')],
   'each of several tables is read by its own columns, without the prose between them': [
-    SECTIONS,
+    { items: '§Toys | ✓Kite | Ball | §Food | 2 Rye' },
     {
       ...documents(
         '## Toys',
