@@ -38,7 +38,12 @@ function show(html: string, { css }: StoredFrame): void {
   // On the root, this would restyle every row.
   root.querySelector<HTMLElement>('.add')?.style.setProperty('--scrollbar', `${host.offsetWidth - host.clientWidth}px`)
   const anchor = root.querySelector<HTMLElement>('[data-top]')
-  if (anchor !== null) host.scrollTop = anchor.getBoundingClientRect().top - Number(anchor.dataset['top'])
+  if (anchor !== null) {
+    const offset = anchor.getBoundingClientRect().top - Number(anchor.dataset['top'])
+    host.scrollTop = offset
+    // Scrolling is by whole pixels, and the rows that the frame lacks may have had fractions.
+    anchor.parentElement!.style.marginTop = `${(host.scrollTop - offset) % 1}px`
+  }
   // After a failure to load or run, nothing else would remove it.
   for (const type of ['error', 'hashchange']) addEventListener(type, () => host.remove(), true)
 }
