@@ -21,13 +21,14 @@
     quiet: boolean
   }
   let { item, holder, controls, locked, quiet }: Props = $props()
+  let name = $derived(withoutIsolates(authorName(holder.by)))
 </script>
 
 {#snippet flag()}
   <i>
     {#if holder.by === null}<Icon name="hand" />{:else}<Flag flag={holder.by.flag} />{/if}
   </i>
-  <span class="name" dir="auto" translate="no" aria-hidden="true">{withoutIsolates(authorName(holder.by))}</span>
+  <span class="name" dir="auto" translate="no" aria-hidden="true">{name}</span>
 {/snippet}
 
 {#if !quiet}
@@ -38,7 +39,7 @@
       disabled={locked}
       tabindex="-1"
       translate="no"
-      aria-label={TAKING.unassignOf(item.text)}
+      aria-label="{TAKING.unassignOf(item.text)} ({name})"
       data-name={authorName(holder.by)}
       onclick={() => controls.take(item.id)}
     >
