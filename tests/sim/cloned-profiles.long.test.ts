@@ -61,7 +61,7 @@ describe('cloned and moved profiles', () => {
 
   // The original commits the entry before anyone has met the clone, and a lagging voter then elects the clone.
   test('a clone that misses an entry of its original can violate a cluster-wide invariant, but no other', async () => {
-    const { verdict } = await runWithFaults(2, { at: 6_000, kind: 'copy', who: 0, other: 0, lasts: 300 })
+    const { verdict } = await runWithFaults(20, { at: 6_000, kind: 'copy', who: 0, other: 0, lasts: 300 })
     expect(verdict).toMatchObject({ violation: null, tolerated: { invariant: 'Leader Completeness' } })
   })
 

@@ -8,7 +8,7 @@ import { print } from './print.ts'
 import type * as Sample from './sample.ts'
 
 /** The first seeds, one in which a tab meets a newer build, and one in which a leaderless tab fetches a state. */
-const SEEDS = [1, 2, 3, 4, 5, 6, 8, 41]
+const SEEDS = [1, 2, 3, 4, 5, 6, 8, 28]
 const LEAVING_MAX = 30
 /**
  * Actions that no simulation needs to reach. StepDown needs a leader that removes itself, which only the scripted
