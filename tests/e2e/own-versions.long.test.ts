@@ -123,6 +123,9 @@ test('80 offline edits of deleted items are all offered, and the page says so wh
     await ben.page.evaluate(() => localStorage.removeItem(`filler ${2 ** 22}`))
     await button(ben, 'Add again').first().click()
     await notice.waitFor({ state: 'detached' })
+    // The rows are shown before their results, and a result that a reload repeats would bring its row back.
+    await ana.row('Item 0, counted').waitFor()
+    await ben.page.waitForFunction(() => window.flotilla.status()!.pending === 0)
     await ben.reload()
     await expect.poll(() => button(ben, 'Add again').count(), { timeout: 20_000 }).toBe(79)
   }))
