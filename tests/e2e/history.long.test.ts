@@ -38,6 +38,12 @@ test("C20: both users see an item's history, also after a reload, and restoring 
     await ben!.reload()
     await ben!.row('Big tent').waitFor()
     await ben!.choose('Big tent', 'History…')
-    await expect.poll(() => historyEntries(ben!)).toHaveLength(3)
+    // The restore and its undo are two more entries, although they came within a minute (C39e).
+    await expect.poll(() => historyEntries(ben!)).toHaveLength(5)
+    expect((await historyEntries(ben!)).slice(0, 2)).toEqual(
+      [/^Big tent .+ changed this then$/, /^Tent .+ changed this then Restore$/].map((one) =>
+        expect.stringMatching(one),
+      ),
+    )
     expect((await historyEntries(ben!)).at(-1)).toMatch(/^Tent .+ added this then Restore$/)
   }))

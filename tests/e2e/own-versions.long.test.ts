@@ -106,6 +106,8 @@ test('80 offline edits of deleted items are all offered, and the page says so wh
     await ben.cut([ana, cem])
     await ben.page.evaluate(() => {
       for (const { id, text } of window.flotilla.items()) void window.flotilla.edit(id, `${text}, counted`)
+      // The frames of earlier lists would make room for the texts.
+      for (const key of Object.keys(localStorage)) if (key.startsWith('flotilla-frame:')) localStorage.removeItem(key)
       for (let size = 2 ** 22; size >= 2 ** 10; size /= 2) {
         try {
           localStorage.setItem(`filler ${size}`, 'x'.repeat(size))
