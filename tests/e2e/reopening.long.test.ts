@@ -41,6 +41,8 @@ async function createList(count: number): Promise<Tab> {
   const texts = Array.from({ length: count - 1 }, (_, k) => `item ${k}${' and more'.repeat(k % 7 === 0 ? 12 : 0)}`)
   await tab.page.evaluate((all) => Promise.all(all.map((text) => window.flotilla.add(text))), texts)
   await tab.page.getByText(`${count.toLocaleString('en')} items`, { exact: true }).waitFor()
+  // The render that shows them as agreed would delete a frame.
+  await expect.poll(() => tab.page.locator('[data-status=pending]').count()).toBe(0)
   return tab
 }
 
