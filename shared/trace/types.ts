@@ -101,14 +101,15 @@ export interface MessageSummary {
   readonly fields?: MessageFields
 }
 
-/** What the user can do to a cluster in the visualizer. */
-export type UserAction =
+/** What the user can do to a cluster in the visualizer. `isScripted`: a practice scenario did it instead. */
+export type UserAction = { readonly isScripted?: true } & (
   | { readonly do: 'cut'; readonly some: readonly NodeId[]; readonly others: readonly NodeId[] }
   | { readonly do: 'mend' }
   | { readonly do: 'pause' | 'resume' | 'crash' | 'leave' | 'open'; readonly node: NodeId }
   | { readonly do: 'slow'; readonly node: NodeId; readonly by: Millis }
   | { readonly do: 'lose'; readonly share: number }
   | { readonly do: 'add'; readonly node: NodeId; readonly text: string }
+)
 
 export type Event = { readonly at: Millis } & (
   | {

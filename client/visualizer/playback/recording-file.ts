@@ -1,9 +1,11 @@
 /** Serializes and parses recordings. An opened file is untrusted, so it is fully validated. */
 import * as v from 'valibot'
-import type { Message } from '../../../shared/raft/messages.ts'
 import { LIMITS } from '../../../shared/limits.ts'
 import { CELLS_MAX } from '../../../shared/trace/node-view.ts'
-import type { MessageFields, Recording } from '../../../shared/trace/types.ts'
+import type { Recording } from '../../../shared/trace/types.ts'
+
+/** What the reader accepts. A test checks that it has exactly the fields of `Recording`. */
+export type ParsedRecording = v.InferOutput<typeof RECORDING>
 
 export type OpenedRecording =
   | { readonly ok: true; readonly recording: Recording }
@@ -111,22 +113,6 @@ const CHANGES = v.strictObject({
   ...NODE_DETAILS,
 })
 
-/** The `satisfies` clause ensures that no message type is missing. */
-const MESSAGE_TYPES = {
-  RequestVote: null,
-  RequestVoteReply: null,
-  AppendEntries: null,
-  AppendEntriesReply: null,
-  TimeoutNow: null,
-  Propose: null,
-  ProposeRefused: null,
-  Farewell: null,
-  ReadIndex: null,
-  ReadIndexReply: null,
-  InstallSnapshot: null,
-  InstallSnapshotReply: null,
-} as const satisfies Readonly<Record<Message['type'], null>>
-
 const optionalCount = v.exactOptional(count)
 const optionalFlag = v.exactOptional(v.boolean())
 
@@ -156,10 +142,23 @@ const MESSAGE_FIELDS = v.strictObject({
   reason: v.exactOptional(v.picklist(['not-leader', 'gap', 'busy', 'invalid'])),
   readIndex: optionalCount,
   successors: v.exactOptional(nodes),
-} satisfies Readonly<Record<keyof MessageFields, unknown>>)
+})
 
 const MESSAGE_SUMMARY = v.strictObject({
-  type: v.picklist(Object.keys(MESSAGE_TYPES) as Message['type'][]),
+  type: v.picklist([
+    'RequestVote',
+    'RequestVoteReply',
+    'AppendEntries',
+    'AppendEntriesReply',
+    'TimeoutNow',
+    'Propose',
+    'ProposeRefused',
+    'Farewell',
+    'ReadIndex',
+    'ReadIndexReply',
+    'InstallSnapshot',
+    'InstallSnapshotReply',
+  ]),
   from: id,
   to: id,
   term: count,
@@ -169,13 +168,16 @@ const MESSAGE_SUMMARY = v.strictObject({
   fields: v.exactOptional(MESSAGE_FIELDS),
 })
 
+const actionOf = <const T extends v.ObjectEntries>(fields: T) =>
+  v.strictObject({ ...fields, isScripted: v.exactOptional(v.literal(true)) })
+
 const USER_ACTION = v.variant('do', [
-  v.strictObject({ do: v.literal('cut'), some: nodes, others: nodes }),
-  v.strictObject({ do: v.literal('mend') }),
-  v.strictObject({ do: v.picklist(['pause', 'resume', 'crash', 'leave', 'open']), node: id }),
-  v.strictObject({ do: v.literal('slow'), node: id, by: time }),
-  v.strictObject({ do: v.literal('lose'), share: time }),
-  v.strictObject({ do: v.literal('add'), node: id, text: itemText }),
+  actionOf({ do: v.literal('cut'), some: nodes, others: nodes }),
+  actionOf({ do: v.literal('mend') }),
+  actionOf({ do: v.picklist(['pause', 'resume', 'crash', 'leave', 'open']), node: id }),
+  actionOf({ do: v.literal('slow'), node: id, by: time }),
+  actionOf({ do: v.literal('lose'), share: time }),
+  actionOf({ do: v.literal('add'), node: id, text: itemText }),
 ])
 
 const EVENT = v.variant('is', [
@@ -209,7 +211,7 @@ const FRAME = v.strictObject({
   faults: listOf(USER_ACTION, EVENTS_MAX),
 })
 
-const RECORDING: v.GenericSchema<unknown, Recording> = v.strictObject({
+const RECORDING = v.strictObject({
   // Version 2 only adds optional fields, so both have the same form once they are read.
   version: v.pipe(
     v.picklist([1, 2]),
