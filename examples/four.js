@@ -30,6 +30,11 @@ function checkBoard(state, seen) {
   }
 }
 
+function resultOf({ isWon, players, turn, round }, id) {
+  if (!isWon) return `Game ${round + 1} was a draw.`
+  return `You ${players[turn % 2] === id ? 'won' : 'lost'} game ${round + 1}.`
+}
+
 export const four = {
   version: 3,
   // `round` counts the games in this room, because `turn` starts again with each.
@@ -60,6 +65,9 @@ export const four = {
       // Version 2 named no board, so its command may only clear a finished game.
       if (seen || !isOver(state)) checkBoard(state, seen)
       if (!state.players.includes(by)) throw new Error('Only a player can start a new game.')
+      // The opponent may be away, and has then not seen how the game ended.
+      state.results ??= {}
+      if (isOver(state)) for (const id of state.players) state.results[id] = resultOf(state, id)
       Object.assign(state, emptyGame(), { round: state.round + 1 })
     },
     // A new field needs no new `version` if its absence is a valid state. Older pages can then stay in the game.
@@ -75,8 +83,13 @@ export const four = {
 
 export const nameIn = ({ names }, id) => nameOf({ id, name: names[id] })
 
-/** What the game's state means for the person with this id. */
+/** What the game's state means for the person with this id. It begins with their last result until they play again. */
 export function statusOf(state, id) {
+  const result = !state.players.includes(id) && state.results?.[id]
+  return result ? `${result} ${boardStatusOf(state, id)}` : boardStatusOf(state, id)
+}
+
+function boardStatusOf(state, id) {
   const [player, color] = [state.players[state.turn % 2], PIECES[state.turn % 2]]
   if (state.isWon) return player === id ? 'You have won.' : `Four in a row for ${color}.`
   if (isOver(state)) return 'It is a draw.'

@@ -214,7 +214,7 @@ test('New game asks before it erases a running game, does not ask after a win, a
   for (const [k, number] of [1, 2, 1, 2, 1].entries()) await move(k % 2 === 0 ? ada : ben, number)
   await reads(ben, 'Four in a row for red.')
   await button(ben, 'New game').click()
-  await reads(ada, 'Drop a piece to play red.')
+  await reads(ada, 'You won game 1. Drop a piece to play red.')
   expect(await pieces(ada)).toBe(0)
 })
 
