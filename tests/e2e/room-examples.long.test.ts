@@ -130,6 +130,18 @@ test('seats example: a user who picks a taken seat is told who took it first, an
   await reads(ada, 'Seat 7 is free again.')
 })
 
+test('seats example: a double click takes a seat, although its second click comes after the answer', async () => {
+  const page = await open('Ada', `${(await environment.site()).url}examples/seats.html`)
+  await button(page, 'Seat 7, free').click()
+  await reads(page, 'Seat 7 is yours.')
+  await page.mouse.down({ clickCount: 2 })
+  await page.mouse.up({ clickCount: 2 })
+  // Commands run in order, so this one shows that the second click has had its effect.
+  await button(page, 'Seat 8, free').press('Enter')
+  await button(page, 'Seat 8, yours').waitFor()
+  expect(await button(page, 'Seat 7,').getAttribute('aria-label')).toBe('Seat 7, yours')
+})
+
 test('an example copies its link, and its QR code has the address that a phone can reach', async () => {
   const page = await open('Ada', 'about:blank')
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
