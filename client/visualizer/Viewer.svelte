@@ -530,13 +530,17 @@
       padding-bottom: calc(4rem + env(safe-area-inset-bottom));
     }
     .window .water {
-      flex: 1 0 14rem;
-      grid-template-rows: 0 minmax(0, 1fr) auto;
+      flex: 1 0 15.25rem;
+      grid-template: 0 minmax(0, 1fr) auto / minmax(0, 1fr) auto;
+    }
+    .window .chart {
+      grid-column: 1 / -1;
     }
     .window .legend {
       position: relative;
       inset: 0;
-      grid-row: 3;
+      grid-area: 3 / 1;
+      align-self: center;
     }
     .window .clock {
       display: contents;
@@ -566,12 +570,12 @@
       padding: 0 1.125rem var(--s2);
       overflow: visible;
     }
-    /* The partition's captions are on the left in every language. */
+    /* Beside the legend, because the labels need every corner of a small diagram. */
     .window .messages {
-      position: absolute;
-      inset: var(--s1) var(--s1) auto auto;
+      grid-area: 3 / 2;
       z-index: 1;
-      margin: 0;
+      align-self: center;
+      margin: 0 var(--s1);
     }
     .window .card {
       --inspector-inset: 1.125rem;

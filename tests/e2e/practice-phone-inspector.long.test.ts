@@ -1,4 +1,4 @@
-/** The inspector that a practice step opens, on a phone. */
+/** Practice's inspector and the button that opens it, on a phone. */
 import { afterAll, expect, test } from 'vitest'
 import { TestEnvironment } from '../support/environment.ts'
 
@@ -33,3 +33,28 @@ test.each(['log-repair/3', 'figure-8/4'])(
       await expectBothVisible()
     }),
 )
+
+test('on a phone, no boat or label of a partitioned cluster overlaps the Messages button', () =>
+  environment.play(async (scenario) => {
+    const { page } = await scenario.open('S', 'S1', `${scenario.url}#practice/figure-8/5`)
+    await page.getByText('2 of 5 cannot').waitFor()
+    const button = page.getByRole('button', { name: 'Messages', exact: true })
+    const overlapping = (): Promise<readonly string[]> =>
+      button.evaluate((element) => {
+        const { left, top, right, bottom } = element.getBoundingClientRect()
+        return [...document.querySelectorAll('button[data-node], button[data-node] .label')]
+          .filter((part) => {
+            const box = part.getBoundingClientRect()
+            return box.left < right && left < box.right && box.top < bottom && top < box.bottom
+          })
+          .map((part) => part.textContent)
+      })
+    for (const size of [{ width: 390, height: 720 }, SMALL_PHONE]) {
+      await page.setViewportSize(size)
+      // The diagram measures its space in one frame, and its labels in the next.
+      await page.evaluate(async () => {
+        for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame)
+      })
+      expect(await overlapping()).toEqual([])
+    }
+  }))
