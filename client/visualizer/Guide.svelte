@@ -15,6 +15,8 @@
     /** Zero-based index of the current step. */
     nth: number
     text: string
+    /** The run no longer follows the scenario. */
+    isChanged: boolean
     offers: readonly (StepButton & { readonly done: boolean })[]
     question: Question | null
     /** The index of the answer that the user chose. */
@@ -42,6 +44,7 @@
     scenario,
     nth,
     text,
+    isChanged,
     offers,
     question,
     prediction,
@@ -130,7 +133,9 @@
           {label}
         </button>
       {/each}
-      {#if isLast && next !== undefined}
+      {#if isChanged}
+        <button type="button" class="button solid small" onclick={onagain}>{NARRATION.interrupted.startOver}</button>
+      {:else if isLast && next !== undefined}
         <a class="button solid small" href="#practice/{next.id}">
           {NARRATION.titles[next.id]}<ToolIcon name="right" size={14} />
         </a>

@@ -64,7 +64,7 @@
     onnext={() => run.next()}
     inspect={chapter.inspect}
     isAsking={run.question !== null}
-    quiet={chapter.isLast || offers.some(({ done }) => !done)}
+    quiet={chapter.isLast || chapter.kind === 'changed' || offers.some(({ done }) => !done)}
     {over}
     clock={(at) => seconds(at - source.timeline.begins)}
   >
@@ -73,6 +73,7 @@
         {scenario}
         nth={chapter.nth}
         text={chapter.text}
+        isChanged={chapter.kind === 'changed'}
         {offers}
         question={run.question}
         prediction={run.prediction}

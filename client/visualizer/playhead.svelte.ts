@@ -17,6 +17,8 @@ const SHORTEST_MS: Millis = 0.2
 const MOVED_MS: Millis = 1_000
 /** Cap on the time between animation frames, so that playback does not jump after a stall. */
 const FRAME_MAX_MS = 100
+/** How long Next plays while no further sentence is known. None may ever come, as when every node has crashed. */
+const NEXT_TIMEOUT_MS = 2_000
 
 interface Span {
   readonly from: Millis
@@ -40,6 +42,7 @@ export class Playhead {
   #currentSentence: Pick<Sentence, 'at' | 'text'> | null = null
   #gap: Span | null = null
   #animationFrame = 0
+  #startedAt = 0
   #drawnAt = 0
 
   constructor(source: Source) {
@@ -220,7 +223,8 @@ export class Playhead {
   #run(how: 'to-next' | 'on'): void {
     cancelAnimationFrame(this.#animationFrame)
     this.#runs = how
-    this.#drawnAt = performance.now()
+    this.#startedAt = performance.now()
+    this.#drawnAt = this.#startedAt
     this.#source.want(this.#at)
     this.#animationFrame = requestAnimationFrame((now) => this.#draw(now))
   }
@@ -230,6 +234,8 @@ export class Playhead {
     this.#drawnAt = now
     const to = Math.min(this.#at + passed * this.#speed(), this.#source.until)
     if (this.#advance(to) || (this.#source.isWhole === true && to >= this.#source.until)) return this.pause()
+    const isWaiting = this.#runs === 'to-next' && this.#goal >= this.#source.stops.length
+    if (isWaiting && now - this.#startedAt > NEXT_TIMEOUT_MS) return this.pause()
     this.#animationFrame = requestAnimationFrame((next) => this.#draw(next))
   }
 

@@ -77,7 +77,8 @@ export function toolsFor(
   }
 }
 
-function freshItem({ edits }: ClusterFrame, nth: number): string {
+/** The `nth` of the item texts that no edit has yet. */
+export function freshItem({ edits }: ClusterFrame, nth: number): string {
   const unused = ITEMS.filter((item) => edits.every(({ text }) => text !== item))
   return unused[nth] ?? `Item ${edits.length + nth + 1}`
 }

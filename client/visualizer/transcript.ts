@@ -50,7 +50,9 @@ export class RecordingTranscript {
     const transcript: Sentence[] = []
     const stops: PlaybackStop[] = []
     const sentences = [openingOf(this.#began, this.#name), ...this.#narrator.sentences]
-    const chapters = displayTimes(this.chapters.slice(1), sentences).map((at, nth) => ({ at, chapter: nth + 1 }))
+    const chapters = displayTimes(this.chapters.slice(1), sentences)
+      .map((at, nth) => ({ at, chapter: nth + 1 }))
+      .filter(({ at, chapter }) => !isOutdated(this.chapters[chapter]!, at, this.chapters.at(-1)!))
     let chapter = 0
     const addStepsBefore = (end: Millis): void => {
       for (let next = chapters[0]; next !== undefined && next.at < end; next = chapters[0]) {
@@ -74,14 +76,19 @@ export class RecordingTranscript {
 }
 
 /**
- * When to show each step. A question must precede its outcome, and an inspected message must be in flight, so those are
- * never delayed.
+ * When to show each step. A question must precede its outcome, an inspected message must be in flight, and an
+ * interruption must replace a text that may be false, so those are never delayed.
  */
 function displayTimes(steps: readonly ReachedStep[], transcript: readonly Sentence[]): readonly Millis[] {
-  const times = steps.map(({ since, question, inspect }) =>
-    question === null && inspect === null ? snapToSentence(since, transcript) : since,
+  const times = steps.map(({ kind, since, question, inspect }) =>
+    kind === 'scripted' && question === null && inspect === null ? snapToSentence(since, transcript) : since,
   )
   return times.map((_, nth) => Math.min(...times.slice(nth)))
+}
+
+/** True if the run is interrupted by the time `at` at which the step would be shown. */
+function isOutdated(step: ReachedStep, at: Millis, newest: ReachedStep): boolean {
+  return step !== newest && newest.kind !== 'scripted' && at >= newest.since
 }
 
 /** When to show a step that begins at `at`: together with a sentence that closely follows, if there is one. */

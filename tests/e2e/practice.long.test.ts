@@ -274,6 +274,24 @@ describe('practice', () => {
       expect(await chapter(page)).toBe('1 of 5')
     }))
 
+  test('on a phone, a fault that the practice scenario did not ask for replaces its text, and Start over works by keyboard', () =>
+    environment.play(async (fixture) => {
+      const page = await openPractice(fixture, '/cut-in-two/3')
+      await page.setViewportSize({ width: 390, height: 720 })
+      const focused = page.locator(':focus')
+      await mesh(page)
+        .getByRole('button', { name: /^Ana, Leader/ })
+        .press('Enter')
+      await page.getByRole('button', { name: 'Tools' }).press('Enter')
+      await page.getByRole('button', { name: 'Crash' }).press('Enter')
+      await scenarioOf(page).getByRole('status').getByText('The run has changed').waitFor()
+      await page.getByRole('status', { name: 'Now' }).getByText('Ana crashes.').waitFor()
+      await scenarioOf(page).getByRole('button', { name: 'Start over' }).press('Enter')
+      await expect.poll(() => focused.innerText(), SOON).toMatch(/^Split the network/)
+      await page.waitForURL(/#practice\/cut-in-two$/)
+      await mesh(page).getByRole('button', { name: 'Ana, Leader, term 1' }).waitFor()
+    }))
+
   test('choosing the current practice scenario again restarts it', () =>
     environment.play(async (fixture) => {
       const page = await openPractice(fixture)

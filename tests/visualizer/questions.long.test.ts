@@ -140,15 +140,12 @@ test('Play stops at a question', async () => {
 
 test('a prediction gets no verdict after a fault that the scenario did not ask for', async () => {
   const run = await beginAtQuestion(scenarioOf('election'), 'paper')
-  const { nth } = run.chapter
   await predict(run, 1)
   run.playhead.back()
   run.do([{ do: 'crash', node: run.playhead.frame.nodes.find(({ role }) => role === 'follower')!.id }])
   await settle(run)
+  while (run.question === null) run.playhead.back()
   await predict(run, 1)
-  expect(run.chapter.nth).toBeGreaterThan(nth)
-  run.playhead.first()
-  while (run.chapter.nth <= nth) run.playhead.next(true)
-  expect(run.verdict).toBeNull()
+  expect([run.chapter.kind, run.verdict]).toEqual(['changed', null])
   run.close()
 })

@@ -41,7 +41,8 @@ describe('RecordingTranscript', () => {
 
   test('a transcript has a stop for every scenario step, in time order, each with the sentence current at that time', async () => {
     const [{ sentences, stops } = { sentences: [], stops: [] }] = await grown([500])
-    expect([...new Set(stops.map(({ chapter }) => chapter))]).toEqual([0, 1, 2, 3, 4, 5])
+    // Six steps, and the text that follows the user's edit.
+    expect([...new Set(stops.map(({ chapter }) => chapter))]).toEqual([0, 1, 2, 3, 4, 5, 6])
     expect(stops.map(({ at }) => at)).toEqual(stops.map(({ at }) => at).toSorted((a, b) => a - b))
     for (const { at, sentence } of stops) expect(sentences[sentence]!.at).toBeLessThanOrEqual(at)
     // Consecutive rounds of heartbeats are mentioned once.

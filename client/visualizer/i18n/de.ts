@@ -99,7 +99,8 @@ const narration: NarrationTexts = {
     given: (who, count, edits) =>
       `${who} bekommt ${count === 1 ? 'eine Änderung' : `${count} Änderungen`}${edits === null ? '' : `: ${edits}`}.`,
     passesOn: (who, edits, leader) => `${who} schickt ${edits} an den Leader, ${leader}.`,
-    drops: (who, edits) => `${who} verwirft ${edits}: Das war nie committet.`,
+    drops: (who, edits) =>
+      `${who} verwirft die alte, nie committete Kopie von ${edits}. Neu Gesendetes wird ein neuer Eintrag.`,
     writes: (who, edits, sends) =>
       `${who} schreibt ${edits} ins eigene Log${sends ? ' und schickt es an alle anderen' : ''}.`,
     stored: (who, areMany, edits) => `${who} ${areMany ? 'haben' : 'hat'} ${edits} gespeichert.`,
@@ -154,6 +155,12 @@ const narration: NarrationTexts = {
   membership,
   snapshot,
   questions,
+  interrupted: {
+    changed:
+      'Der Ablauf hat sich geändert und folgt diesem Szenario vielleicht nicht mehr. Du kannst weiter zusehen oder neu beginnen.',
+    free: 'Das Szenario ist zu Ende. Probier aus, was du willst: Der Begleittext sagt, was geschieht.',
+    startOver: 'Neu beginnen',
+  },
   election: {
     purpose:
       'Jedes Boot ist ein Tab mit einer Kopie derselben Liste. Sie wählen einen Leader, damit für alle jede Änderung gilt, in einer Reihenfolge. Am Anfang sind alle Follower.',
@@ -176,8 +183,6 @@ const narration: NarrationTexts = {
     committed: (who) =>
       `${who} schrieb ihn und weiß, dass eine Mehrheit ihn hat. Damit ist er committet: Er bleibt, wer auch immer führt. ${who} sagt es den anderen.`,
     known: 'Jeder Knoten weiß, dass er committet ist. Jetzt steht er auf jeder Liste.',
-    knownToRunning:
-      'Jeder laufende Knoten weiß, dass er committet ist, und hat ihn auf seiner Liste. Die anderen holen auf, wenn sie zurück sind.',
   },
   leaderGone: {
     stop: (who) => `${who} führt, solange die anderen die Heartbeats empfangen. Halte das an.`,
@@ -187,7 +192,6 @@ const narration: NarrationTexts = {
     asks: (who, term) =>
       `${who} bittet um Stimmen, Term ${term}. Nötig sind weiter drei von fünf: Der fehlende Knoten zählt mit.`,
     bringBack: (who, term, old) => `${who} führt in Term ${term}. Hol ${old} zurück.`,
-    leadsStill: (who, term) => `${who} ist zurück, bevor jemand den Platz einnehmen konnte, und führt in Term ${term}.`,
     follows: (who) =>
       `${who} ist jetzt Follower und bekommt, was fehlt. Fünf Knoten arbeiten weiter, solange drei verbunden sind.`,
   },
@@ -196,8 +200,6 @@ const narration: NarrationTexts = {
     both: 'Beide bitten um Stimmen. Ein Knoten hat in jedem Term eine Stimme und gibt sie dem Kandidaten, der zuerst fragt.',
     nobody:
       'Zwei Stimmen für jeden, und mehr gibt es in diesem Term nicht: Niemand gewinnt. Sie warten auf neue, zufällige Timeouts.',
-    notSplit: (who, term) =>
-      `${who} hat Term ${term} sofort gewonnen: Diesmal waren die Stimmen nicht geteilt. Drück auf den Namen des Szenarios, um neu zu beginnen.`,
     won: (who, term) =>
       `${who} war diesmal schneller und führt in Term ${term}. Timeouts sind zufällig, damit das selten lange dauert.`,
   },
@@ -205,19 +207,13 @@ const narration: NarrationTexts = {
     cut: 'Trenne das Netz: der Leader und ein Follower hier, drei dort.',
     silence: (others, old) => `${others} empfangen keine Heartbeats von ${old}. Einer ihrer Timer wird ablaufen.`,
     twoLeaders: 'Zwei Leader in verschiedenen Terms. Füge auf jeder Seite einen Eintrag hinzu.',
-    onlyOne: (agreed, waiting, few) =>
-      `„${agreed}“ ist committet: Eine Mehrheit von fünf hat es gespeichert. „${waiting}“ nicht: ${few} von 5 sind keine Mehrheit. Repariere das Netz.`,
+    onlyOne: (agreed, waiting) =>
+      `„${agreed}“ ist committet: Eine Mehrheit von fünf hat es gespeichert. „${waiting}“ nicht: 2 von 5 sind keine Mehrheit. Repariere das Netz.`,
     laterTerm: (old) =>
       `${old} hat von einem späteren Term gehört und ist jetzt Follower. Das Log muss zu dem des neuen Leaders passen.`,
     rolledBack: (text) =>
-      `„${text}“ wurde zurückgenommen. Das gibt es nur, solange etwas nicht committet ist. Der Tab, der es bekam, hat es noch einmal geschickt.`,
-    leadsStill: (old) => `Das Netz wurde repariert, bevor jemand anders führen konnte: ${old} führt weiter.`,
-    same: 'Alle folgen wieder einem Leader, und jedes Log ist gleich.',
-    onEveryList: (edits) =>
-      `${edits === 2 ? 'Beide' : 'Alle'} stehen auf jeder Liste, einmal und in derselben Reihenfolge.`,
-    sameIfConnected: 'Die laufenden, verbundenen Knoten folgen wieder einem Leader, und ihre Logs sind gleich.',
-    onConnectedLists: (edits) =>
-      `${edits === 2 ? 'Beide' : 'Alle'} stehen auf der Liste jedes laufenden, verbundenen Knotens, einmal und in derselben Reihenfolge.`,
+      `Der alte Eintrag für „${text}“ war nie committet und wurde zurückgenommen. Sein Tab schickt die Änderung noch einmal, als neuen Eintrag.`,
+    onEveryList: 'Beide stehen auf jeder Liste, einmal und in derselben Reihenfolge.',
   },
   keptList: {
     leads: (server, phone) =>

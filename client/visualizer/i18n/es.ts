@@ -100,7 +100,8 @@ const narration: NarrationTexts = {
     given: (who, count, edits) =>
       `${who} recibe ${count === 1 ? 'un cambio' : `${count} cambios`}${edits === null ? '' : `: ${edits}`}.`,
     passesOn: (who, edits, leader) => `${who} envía ${edits} al líder, ${leader}.`,
-    drops: (who, edits) => `${who} descarta ${edits}: nunca se comprometió.`,
+    drops: (who, edits) =>
+      `${who} descarta su copia antigua, sin comprometer, de ${edits}. Un cambio reenviado es una entrada nueva.`,
     writes: (who, edits, sends) =>
       `${who} escribe ${edits} en su registro${sends ? ' y lo envía a todos los demás' : ''}.`,
     stored: (who, areMany, edits) => `${who} ${areMany ? 'han' : 'ha'} guardado ${edits}.`,
@@ -155,6 +156,12 @@ const narration: NarrationTexts = {
   membership,
   snapshot,
   questions,
+  interrupted: {
+    changed:
+      'La simulación ha cambiado y puede que ya no siga este escenario. Puedes seguir mirando o empezar de nuevo.',
+    free: 'El escenario ha terminado: prueba lo que quieras. La narración cuenta lo que ocurre.',
+    startOver: 'Empezar de nuevo',
+  },
   election: {
     purpose:
       'Cada barco es una pestaña con una copia de la misma lista. Eligen un líder para acordar cada cambio, en un solo orden. Al principio todos son seguidores.',
@@ -176,8 +183,6 @@ const narration: NarrationTexts = {
     committed: (who) =>
       `${who} lo escribió y sabe que una mayoría lo ha guardado. Está comprometido: permanece, lidere quien lidere. ${who} lo dice a los demás.`,
     known: 'Todos los nodos saben que está comprometido. Ahora está en todas las listas.',
-    knownToRunning:
-      'Los nodos en marcha saben que está comprometido y lo tienen en su lista. Los demás se pondrán al día cuando vuelvan.',
   },
   leaderGone: {
     stop: (who) => `${who} lidera mientras los demás oigan sus latidos. Haz que pare.`,
@@ -187,7 +192,6 @@ const narration: NarrationTexts = {
     asks: (who, term) =>
       `${who} pide votos, mandato ${term}. Sigue necesitando tres de cinco: el nodo que falta también cuenta.`,
     bringBack: (who, term, old) => `${who} lidera el mandato ${term}. Trae de vuelta a ${old}.`,
-    leadsStill: (who, term) => `${who} ha vuelto antes de que nadie ocupara su lugar, y lidera el mandato ${term}.`,
     follows: (who) =>
       `${who} ahora sigue al líder y recibe lo que le falta. Cinco nodos siguen funcionando mientras tres estén conectados.`,
   },
@@ -195,8 +199,6 @@ const narration: NarrationTexts = {
     together: 'Cuatro nodos: la mayoría son tres. Dos temporizadores están a punto de vencer a la vez.',
     both: 'Los dos piden votos. Un nodo tiene un voto en cada mandato, y se lo da al candidato que lo pide primero.',
     nobody: 'Dos votos cada uno, y no hay más en este mandato: nadie gana. Esperan nuevos tiempos aleatorios.',
-    notSplit: (who, term) =>
-      `${who} ganó el mandato ${term} enseguida: esta vez el voto no se dividió. Pulsa el nombre del escenario para empezar de nuevo.`,
     won: (who, term) =>
       `Esta vez ${who} ha llegado antes, y lidera el mandato ${term}. Los tiempos son aleatorios para que esto rara vez se alargue.`,
   },
@@ -204,18 +206,13 @@ const narration: NarrationTexts = {
     cut: 'Corta la red: el líder y un seguidor aquí, tres allí.',
     silence: (others, old) => `${others} no reciben latidos de ${old}. Uno de sus temporizadores vencerá.`,
     twoLeaders: 'Dos líderes, en mandatos distintos. Añade un elemento en cada lado.',
-    onlyOne: (agreed, waiting, few) =>
-      `«${agreed}» está comprometido: lo ha guardado una mayoría de cinco. «${waiting}» no: ${few} de 5 no son mayoría. Repara la red.`,
+    onlyOne: (agreed, waiting) =>
+      `«${agreed}» está comprometido: lo ha guardado una mayoría de cinco. «${waiting}» no: 2 de 5 no son mayoría. Repara la red.`,
     laterTerm: (old) =>
       `${old} oyó de un mandato posterior y ahora sigue al líder. Su registro debe coincidir con el del nuevo líder.`,
     rolledBack: (text) =>
-      `«${text}» se deshizo, como solo pasa con entradas no comprometidas. La pestaña donde se escribió lo ha enviado de nuevo.`,
-    leadsStill: (old) => `La red se ha reparado antes de que nadie más pudiera liderar: ${old} sigue liderando.`,
-    same: 'Todos siguen otra vez a un líder, y todos los registros son iguales.',
-    onEveryList: (edits) => `${edits === 2 ? 'Los dos' : 'Todos'} están en cada lista, una vez y en el mismo orden.`,
-    sameIfConnected: 'Los nodos en marcha y conectados siguen otra vez a un líder, y sus registros son iguales.',
-    onConnectedLists: (edits) =>
-      `${edits === 2 ? 'Los dos' : 'Todos'} están en la lista de cada nodo en marcha y conectado, una vez y en el mismo orden.`,
+      `La entrada antigua de «${text}» nunca se comprometió, así que se deshizo. Su pestaña reenvía el cambio, como una entrada nueva.`,
+    onEveryList: 'Los dos están en cada lista, una vez y en el mismo orden.',
   },
   keptList: {
     leads: (server, phone) =>

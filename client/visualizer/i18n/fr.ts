@@ -104,7 +104,8 @@ const narration: NarrationTexts = {
     given: (who, count, edits) =>
       `${who} reçoit ${count === 1 ? 'une modification' : `${count} modifications`}${edits === null ? '' : ` : ${edits}`}.`,
     passesOn: (who, edits, leader) => `${who} envoie ${edits} au leader, ${leader}.`,
-    drops: (who, edits) => `${who} retire ${edits}, qui n’a jamais été validé.`,
+    drops: (who, edits) =>
+      `${who} retire son ancienne copie, jamais validée, pour ${edits}. Un renvoi crée une nouvelle entrée.`,
     writes: (who, edits, sends) =>
       `${who} écrit ${edits} dans son journal${sends ? ' et l’envoie à tous les autres' : ''}.`,
     stored: (who, areMany, edits) => `${who} ${areMany ? 'ont' : 'a'} enregistré ${edits}.`,
@@ -158,6 +159,12 @@ const narration: NarrationTexts = {
   membership,
   snapshot,
   questions,
+  interrupted: {
+    changed:
+      'Le déroulement a changé : il ne suit peut-être plus ce scénario. Vous pouvez continuer à regarder, ou recommencer.',
+    free: 'Le scénario est terminé : essayez ce que vous voulez. La narration dit ce qui se passe.',
+    startOver: 'Recommencer',
+  },
   election: {
     purpose:
       'Chaque bateau est un onglet avec une copie de la même liste. Ils choisissent un leader, pour s’accorder sur chaque modification, dans un seul ordre. Au début, tous sont suiveurs.',
@@ -180,8 +187,6 @@ const narration: NarrationTexts = {
     committed: (who) =>
       `${who} l’a écrit et sait qu’une majorité l’a. C’est donc validé : cela reste, quel que soit le leader. ${who} le dit aux autres.`,
     known: 'Chaque nœud sait que c’est validé. C’est maintenant sur toutes les listes.',
-    knownToRunning:
-      'Chaque nœud en marche sait que c’est validé, et l’a sur sa liste. Les autres rattraperont leur retard à leur retour.',
   },
   leaderGone: {
     stop: (who) => `${who} est leader tant que les autres entendent ses battements. Arrêtez-le.`,
@@ -191,8 +196,6 @@ const narration: NarrationTexts = {
     asks: (who, term) =>
       `${who} demande des votes, mandat ${term}. Il en faut toujours trois sur cinq : le nœud absent compte.`,
     bringBack: (who, term, old) => `${who} est leader du mandat ${term}. Faites revenir ${old}.`,
-    leadsStill: (who, term) =>
-      `${who} est de retour avant que quelqu’un ait pu prendre sa place, et reste leader, mandat ${term}.`,
     follows: (who) =>
       `${who} suit maintenant le leader et reçoit ce qui lui manque. Cinq nœuds continuent tant que trois sont connectés.`,
   },
@@ -201,8 +204,6 @@ const narration: NarrationTexts = {
     both: 'Les deux demandent des votes. Un nœud a un vote par mandat et le donne au premier candidat qui le demande.',
     nobody:
       'Deux votes chacun, et il n’y en a plus dans ce mandat : personne ne gagne. Ils attendent de nouveaux délais aléatoires.',
-    notSplit: (who, term) =>
-      `${who} a gagné le mandat ${term} tout de suite : cette fois, les votes n’étaient pas partagés. Appuyez sur le nom du scénario pour recommencer.`,
     won: (who, term) =>
       `Cette fois, ${who} a été plus rapide et devient leader du mandat ${term}. Les délais sont aléatoires pour que cela dure rarement.`,
   },
@@ -211,21 +212,13 @@ const narration: NarrationTexts = {
     silence: (others, old) =>
       `${others} ne reçoivent pas de battements ${of(old)}. L’un de leurs minuteurs va s’écouler.`,
     twoLeaders: 'Deux leaders, dans des mandats différents. Ajoutez un élément de chaque côté.',
-    onlyOne: (agreed, waiting, few) =>
-      `« ${agreed} » est validé : une majorité de cinq l’a enregistré. « ${waiting} » ne l’est pas : ${few} sur 5 ne font pas une majorité. Réparez le réseau.`,
+    onlyOne: (agreed, waiting) =>
+      `« ${agreed} » est validé : une majorité de cinq l’a enregistré. « ${waiting} » ne l’est pas : 2 sur 5 ne font pas une majorité. Réparez le réseau.`,
     laterTerm: (old) =>
       `${old} a entendu parler d’un mandat plus récent et n’est plus leader. Son journal doit correspondre à celui du nouveau leader.`,
     rolledBack: (text) =>
-      `« ${text} » a été annulé, comme seules le sont les entrées non validées. L’onglet où c’était écrit l’a renvoyé.`,
-    leadsStill: (old) =>
-      `Le réseau a été réparé avant que quelqu’un d’autre ait pu devenir leader : c’est toujours ${old}.`,
-    same: 'Tous suivent de nouveau un seul leader, et tous les journaux sont identiques.',
-    onEveryList: (edits) =>
-      `${edits === 2 ? 'Les deux' : 'Tous'} sont sur chaque liste, une fois et dans le même ordre.`,
-    sameIfConnected:
-      'Les nœuds en marche et connectés suivent de nouveau un seul leader, et leurs journaux sont identiques.',
-    onConnectedLists: (edits) =>
-      `${edits === 2 ? 'Les deux' : 'Tous'} sont sur la liste de chaque nœud en marche et connecté, une fois et dans le même ordre.`,
+      `L’ancienne entrée pour « ${text} », jamais validée, a été annulée. Son onglet renvoie la modification, qui devient une nouvelle entrée.`,
+    onEveryList: 'Les deux sont sur chaque liste, une fois et dans le même ordre.',
   },
   keptList: {
     leads: (server, phone) =>

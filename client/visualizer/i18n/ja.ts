@@ -93,7 +93,8 @@ const narration: NarrationTexts = {
   log: {
     given: (who, count, edits) => `${who}が変更${count}件を受け取りました${edits === null ? '' : `：${edits}`}。`,
     passesOn: (who, edits, leader) => `${who}が${edits}をリーダーの${leader}に送ります。`,
-    drops: (who, edits) => `${who}が${edits}を取り消します。コミットされていなかったためです。`,
+    drops: (who, edits) =>
+      `${who}が${edits}の古い未コミットのコピーを破棄します。再送された変更は新しいエントリになります。`,
     writes: (who, edits, sends) => `${who}が${edits}をログに書き${sends ? '、ほかの全員に送り' : ''}ます。`,
     stored: (who, _areMany, edits) => `${who}が${edits}を保存しました。`,
     commits: (who, entries) => `${who}は、過半数が${entries}を保存したと知りました。コミットされ、もう消えません。`,
@@ -145,6 +146,12 @@ const narration: NarrationTexts = {
   membership,
   snapshot,
   questions,
+  interrupted: {
+    changed:
+      '流れが変わったため、このシナリオのとおりには進まないかもしれません。このまま見続けることも、最初からやり直すこともできます。',
+    free: 'シナリオは終わりました。自由に試してください。起きたことは引き続き説明されます。',
+    startOver: '最初からやり直す',
+  },
   election: {
     purpose:
       '船はそれぞれ、同じリストのコピーを持つタブです。リーダーを選ぶのは、どの変更にも、同じ順序で全員が合意するためです。最初は全員がフォロワーです。',
@@ -167,8 +174,6 @@ const narration: NarrationTexts = {
     committed: (who) =>
       `書いた${who}が、過半数の保存を知りました。これでコミットされ、誰がリーダーになっても消えません。次に、ほかへ知らせます。`,
     known: 'コミットされたことを全ノードが知りました。これで、すべてのリストに入りました。',
-    knownToRunning:
-      'コミットされたことを動作中の全ノードが知り、それぞれのリストに入りました。ほかのノードは、戻ったときに追いつきます。',
   },
   leaderGone: {
     stop: (who) => `ほかのノードにハートビートが届いている間、${who}がリーダーです。止めてください。`,
@@ -177,7 +182,6 @@ const narration: NarrationTexts = {
     asks: (who, term) =>
       `${who}が投票を求めます。任期${term}です。いないノードも数えるので、必要なのは変わらず5票のうち3票です。`,
     bringBack: (who, term, old) => `${who}が任期${term}のリーダーです。${old}を戻してください。`,
-    leadsStill: (who, term) => `${who}は誰かに代わられる前に戻り、任期${term}のリーダーを続けます。`,
     follows: (who) =>
       `${who}はフォロワーになり、足りない分を受け取ります。5つのノードは、3つがつながっていれば続けられます。`,
   },
@@ -186,8 +190,6 @@ const narration: NarrationTexts = {
     both: '両方が投票を求めます。ノードは任期ごとに1票を持ち、先に求めた候補者に投票します。',
     nobody:
       '2票ずつで、この任期にはもう票がありません。誰も勝てないので、ランダムに決まる新しいタイムアウトを待ちます。',
-    notSplit: (who, term) =>
-      `${who}がすぐに任期${term}を獲得しました。今回は票が割れませんでした。シナリオ名を押すと、最初からやり直せます。`,
     won: (who, term) =>
       `今回は${who}が先で、任期${term}のリーダーになりました。長引くことが少ないように、タイムアウトはランダムに決まります。`,
   },
@@ -195,18 +197,13 @@ const narration: NarrationTexts = {
     cut: 'ネットワークを分断してください。リーダーとフォロワー1つをこちらに、3つをあちらに。',
     silence: (others, old) => `${others}に${old}のハートビートが届きません。そのうち誰かのタイマーが切れます。`,
     twoLeaders: '任期の違うリーダーが2つになりました。それぞれの側で項目を追加してください。',
-    onlyOne: (agreed, waiting, few) =>
-      `「${agreed}」は過半数が保存したので、コミットされました。「${waiting}」は5つのうち${few}つだけなので、まだです。分断を修復してください。`,
+    onlyOne: (agreed, waiting) =>
+      `「${agreed}」は過半数が保存したので、コミットされました。「${waiting}」は5つのうち2つだけなので、まだです。分断を修復してください。`,
     laterTerm: (old) =>
       `${old}は、より新しい任期を知ってフォロワーになりました。ログを新しいリーダーに合わせる必要があります。`,
     rolledBack: (text) =>
-      `「${text}」は取り消されました。取り消されるのは、コミットされていないエントリだけです。入力したタブが送り直しました。`,
-    leadsStill: (old) => `ほかの誰かがリーダーになる前に、ネットワークが元に戻りました。${old}がリーダーを続けます。`,
-    same: '全員が再び1つのリーダーに従い、ログはすべて同じです。',
-    onEveryList: (edits) => `${edits === 2 ? '両方' : 'すべて'}が、どのリストにも1回ずつ、同じ順序で入っています。`,
-    sameIfConnected: '動作中でつながっているノードは再び1つのリーダーに従い、そのログはすべて同じです。',
-    onConnectedLists: (edits) =>
-      `${edits === 2 ? '両方' : 'すべて'}が、動作中でつながっているどのノードのリストにも1回ずつ、同じ順序で入っています。`,
+      `「${text}」の古いエントリはコミットされていなかったため、取り消されました。入力したタブが、新しいエントリとして送り直します。`,
+    onEveryList: '両方が、どのリストにも1回ずつ、同じ順序で入っています。',
   },
   keptList: {
     leads: (server, phone) =>

@@ -118,7 +118,8 @@ export const ENGLISH = {
     given: (who: string, count: number, edits: string | null) =>
       `${who} receives ${count === 1 ? 'an edit' : `${count} edits`}${edits === null ? '' : `: ${edits}`}.`,
     passesOn: (who: string, edits: string, leader: string) => `${who} sends ${edits} to the leader, ${leader}.`,
-    drops: (who: string, edits: string) => `${who} discards ${edits}: it was never committed.`,
+    drops: (who: string, edits: string) =>
+      `${who} discards its old, uncommitted copy of ${edits}. A resent edit is a new entry.`,
     writes: (who: string, edits: string, sends: boolean) =>
       `${who} writes ${edits} to its log${sends ? ' and sends it to the others' : ''}.`,
     stored: (who: string, areMany: boolean, edits: string) => `${who} ${areMany ? 'have' : 'has'} stored ${edits}.`,
@@ -175,6 +176,12 @@ export const ENGLISH = {
   membership,
   snapshot,
   questions,
+  /** Shown instead of a step's text, once the run has left the scenario. */
+  interrupted: {
+    changed: 'The run has changed, so it may no longer follow this scenario. You can go on watching, or start over.',
+    free: 'The scenario is over, so try what you like. The narration tells what happens.',
+    startOver: 'Start over',
+  },
   election: {
     purpose:
       'Each boat is a tab with a copy of one list. They elect a leader so that all apply the same edits in the same order. All start as followers.',
@@ -197,8 +204,6 @@ export const ENGLISH = {
     committed: (who: string) =>
       `${who} wrote it and knows that a majority has stored it, so it is committed: no later leader can undo it. ${who} tells the others.`,
     known: 'Every node knows that it is committed. Now it is on every list.',
-    knownToRunning:
-      'Every running node knows that it is committed, and has it on its list. The others catch up when they return.',
   },
   leaderGone: {
     stop: (who: string) => `${who} leads as long as the others receive its heartbeats. Stop it.`,
@@ -208,7 +213,6 @@ export const ENGLISH = {
     asks: (who: string, term: number) =>
       `${who} requests votes for term ${term}. It still needs three of five: the missing node still counts.`,
     bringBack: (who: string, term: number, old: string) => `${who} leads term ${term}. Bring ${old} back.`,
-    leadsStill: (who: string, term: number) => `${who} returned before another node took over, and leads term ${term}.`,
     follows: (who: string) =>
       `${who} is now a follower and catches up. A cluster of five keeps working while three nodes are connected.`,
   },
@@ -216,8 +220,6 @@ export const ENGLISH = {
     together: 'Four nodes: a majority is three. Two timers are about to expire together.',
     both: 'Both request votes. A node votes once per term, for the first candidate that asks.',
     nobody: 'Two votes each, and none left in this term: nobody wins. They wait for new random timeouts.',
-    notSplit: (who: string, term: number) =>
-      `${who} won term ${term} at once: this time the vote was not split. Press the scenario’s name to start over.`,
     won: (who: string, term: number) =>
       `${who} was first this time, and leads term ${term}. Timeouts are random, so a split vote rarely repeats.`,
   },
@@ -226,18 +228,12 @@ export const ENGLISH = {
     silence: (others: string, old: string) =>
       `${others} receive no heartbeats from ${old}. One of their timers will expire.`,
     twoLeaders: 'Two leaders, in different terms. Add an item on each side.',
-    /** `few`: how many nodes of five are on the side without a majority. */
-    onlyOne: (agreed: string, waiting: string, few: number) =>
-      `“${agreed}” is committed: a majority of five has stored it. “${waiting}” is not: ${few} of 5 is not a majority. Repair the network.`,
+    onlyOne: (agreed: string, waiting: string) =>
+      `“${agreed}” is committed: a majority of five has stored it. “${waiting}” is not: 2 of 5 is not a majority. Repair the network.`,
     laterTerm: (old: string) => `${old} saw a higher term and became a follower. Its log must match the new leader’s.`,
     rolledBack: (text: string) =>
-      `“${text}” was not committed, so it was rolled back. The tab it was typed in has sent it again.`,
-    leadsStill: (old: string) => `The network was repaired before another node took over: ${old} still leads.`,
-    same: 'All nodes follow one leader again, and all logs match.',
-    onEveryList: (edits: number) => `${edits === 2 ? 'Both' : 'All'} are on every list, once, in the same order.`,
-    sameIfConnected: 'The nodes that are running and connected follow one leader again, and their logs match.',
-    onConnectedLists: (edits: number) =>
-      `${edits === 2 ? 'Both' : 'All'} are on the list of every node that is running and connected, once, in the same order.`,
+      `The old entry for “${text}” was never committed, so it was rolled back. Its tab sends the edit again, as a new entry.`,
+    onEveryList: 'Both are on every list, once, in the same order.',
   },
   keptList: {
     leads: (server: string, phone: string) =>

@@ -69,11 +69,6 @@ export function hasEdit({ log }: DrawnNode, { id }: Edit): boolean {
   return log.cells.some(({ edit }) => edit === id)
 }
 
-/** The term in which the edit was written into this node's log. Infinity if it is not there. */
-export function termOf({ log }: DrawnNode, { id }: Edit): Term {
-  return log.cells.find(({ edit }) => edit === id)?.term ?? Infinity
-}
-
 /**
  * True if this node knows that the edit is committed. That depends on its `commitIndex`, not on how many nodes have
  * stored it.
@@ -90,21 +85,6 @@ export function isCut(faults: ClusterFrame['faults'], a: NodeId, b: NodeId): boo
       fault.do === 'cut' &&
       ((fault.some.includes(a) && fault.others.includes(b)) || (fault.some.includes(b) && fault.others.includes(a))),
   )
-}
-
-/** All nodes that this node can reach, directly or through others, including itself. */
-export function sideOf({ nodes, faults }: ClusterFrame, id: NodeId): readonly NodeId[] {
-  const reached = [id]
-  // `reached` grows during this loop.
-  for (const one of reached) {
-    for (const { id: other } of nodes) if (!reached.includes(other) && !isCut(faults, one, other)) reached.push(other)
-  }
-  return reached
-}
-
-/** True if the given nodes can all reach each other. */
-export function areConnected(frame: ClusterFrame, [first, ...rest]: readonly NodeId[]): boolean {
-  return first !== undefined && rest.every((node) => sideOf(frame, first).includes(node))
 }
 
 /** True if every running node's log is a prefix of the leader's, within the part that is drawn. */

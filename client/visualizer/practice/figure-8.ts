@@ -14,7 +14,7 @@ import type { ClusterFrame, DrawnNode, UserAction } from '../../../shared/trace/
 import type { NarrationTexts } from '../playback/narration-en.ts'
 import { latestTerm, leaderIn, nodeIn } from '../playback/queries.ts'
 import type { Inspected, Scenario, ScenarioContext, ScenarioStep } from './scenario-steps.ts'
-import { hasUserActed, type Script } from './script.ts'
+import type { Script } from './script.ts'
 
 const ITEM = 'Rope'
 /** The index that the item and the rival's entry compete for. Index 1 is the first leader's no-op. */
@@ -159,6 +159,10 @@ const STEPS: readonly ScenarioStep[] = [
     text: named(({ old, rival, item }, texts) => texts.overwritten(old, rival, item)),
     until: ({ now }) => isIndexCommitted(now),
   },
+  {
+    text: named(({ old, rival, item }, texts) => texts.safe(old, rival, item)),
+    inspect: ({ began }) => ({ node: rolesIn(began).rival }),
+  },
 ]
 
 export const FIGURE_8: Scenario = {
@@ -169,18 +173,5 @@ export const FIGURE_8: Scenario = {
   // Otherwise the leader sends the old entry and its own no-op in one message, and a majority stores both or neither.
   setup: { settings: { appendBytes: 1 } },
   script: SCRIPT,
-  steps: [
-    // An action of the user cancels the rest of the script, so it skips to the last step.
-    ...STEPS.map((step): ScenarioStep => ({
-      ...step,
-      until: (context) => hasUserActed(context) || step.until?.(context) === true,
-    })),
-    {
-      text: (context) => {
-        const { old, rival, item } = namesIn(context)
-        return hasUserActed(context) ? context.texts.figure8.interrupted : context.texts.figure8.safe(old, rival, item)
-      },
-      inspect: (context) => (hasUserActed(context) ? null : { node: rolesIn(context.began).rival }),
-    },
-  ],
+  steps: STEPS,
 }

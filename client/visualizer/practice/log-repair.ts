@@ -11,15 +11,8 @@
 import type { Index } from '../../../shared/raft/types.ts'
 import { nameOf } from '../../../shared/trace/message-summary.ts'
 import type { ClusterFrame, DrawnNode, Flight, FollowerProgress, UserAction } from '../../../shared/trace/types.ts'
-import { hasEdit, isCut, latestTerm, leaderIn, nodeIn } from '../playback/queries.ts'
-import {
-  displayName,
-  hasSuccessor,
-  oldLeader,
-  type Inspected,
-  type Scenario,
-  type ScenarioContext,
-} from './scenario-steps.ts'
+import { hasEdit, latestTerm, leaderIn, nodeIn } from '../playback/queries.ts'
+import { displayName, oldLeader, type Inspected, type Scenario, type ScenarioContext } from './scenario-steps.ts'
 import type { Cue } from './script.ts'
 
 /** The first index at which the two logs differ. */
@@ -67,40 +60,37 @@ export const LOG_REPAIR: Scenario = {
     {
       text: (context) => context.texts.logRepair.guess(leaderName(context), followerName(context)),
       inspect: inspectLeader,
-      until: (context) => requests(context).length > 0 || isDeposed(context),
+      until: (context) => requests(context).length > 0,
     },
     {
       // A message is not known to arrive when it is sent, so the question is about one that the partition drops.
-      text: (context) => {
-        const { logRepair, space } = context.texts
-        return isCutOff(context) ? logRepair.check + space + logRepair.mend : logRepair.check
-      },
-      offers: (context) => (isCutOff(context) ? [{ label: context.texts.offers.mend, actions: [{ do: 'mend' }] }] : []),
+      text: ({ texts: { logRepair, space } }) => logRepair.check + space + logRepair.mend,
+      offers: ({ texts }) => [{ label: texts.offers.mend, actions: [{ do: 'mend' }] }],
       question: (context) => {
         const { question, accepts, deletes, rejects } = context.texts.logRepair
         return { text: question(followerName(context)), answers: [accepts, deletes, rejects], right: 2 }
       },
       inspect: (context) => inspectMessage(requests(context).at(-1)),
-      until: (context) => hasRejected(context) || isDeposed(context),
+      until: hasRejected,
     },
     {
       text: (context) => context.texts.logRepair.rejected(followerName(context)),
       inspect: (context) => inspectMessage(lastReceived(context)),
-      until: (context) => progressOf(context)?.nextIndex === CONFLICT_INDEX || isDeposed(context),
+      until: (context) => progressOf(context)?.nextIndex === CONFLICT_INDEX,
     },
     {
       text: (context) => context.texts.logRepair.stepsBack(leaderName(context), followerName(context)),
       inspect: inspectLeader,
-      until: (context) => isOverwritten(context) || isDeposed(context),
+      until: isOverwritten,
     },
     {
       text: (context) => context.texts.logRepair.overwritten(leaderName(context), followerName(context)),
       inspect: (context) => inspectMessage(lastReceived(context)),
-      until: (context) => isRepaired(context) || isDeposed(context),
+      until: isRepaired,
     },
     {
       text: lastText,
-      inspect: (context) => (isRepaired(context) ? inspectLeader(context) : null),
+      inspect: inspectLeader,
     },
   ],
 }
@@ -129,17 +119,6 @@ function followerName(context: ScenarioContext): string {
 
 function leaderName(context: ScenarioContext): string {
   return displayName(context, oldLeader(context))
-}
-
-function isCutOff(context: ScenarioContext): boolean {
-  const [one, other] = [oldLeader(context), follower(context)]
-  return one !== null && other !== null && isCut(context.now.faults, one.id, other.id)
-}
-
-/** True if the initial leader cannot finish the repair. A paused one still can. */
-function isDeposed(context: ScenarioContext): boolean {
-  const leader = oldLeader(context)
-  return leader?.role !== 'leader' || leader.state === 'gone' || hasSuccessor(context)
 }
 
 function progressOf(context: ScenarioContext): FollowerProgress | undefined {
@@ -197,8 +176,7 @@ function inspectLeader(context: ScenarioContext): Inspected | null {
 
 function lastText(context: ScenarioContext): string {
   const { logRepair, space } = context.texts
-  const [leader, who] = [oldLeader(context), followerName(context)]
-  if (leader === null || !isRepaired(context)) return logRepair.interrupted(leaderName(context))
+  const [leader, who] = [oldLeader(context)!, followerName(context)]
   const matches = logRepair.matches(who, progressOf(context)!.matchIndex)
   const overwritten = context.began.edits.filter(({ agreed }) => !agreed)
   return overwritten.every((edit) => hasEdit(leader, edit)) ? matches + space + logRepair.resent(who) : matches

@@ -4,9 +4,9 @@
  */
 import { majorityOf } from '../../../shared/raft/quorum.ts'
 import type { NodeId } from '../../../shared/raft/types.ts'
-import type { ClusterFrame, DrawnNode } from '../../../shared/trace/types.ts'
+import type { ClusterFrame } from '../../../shared/trace/types.ts'
 import { isJoining, leaderIn, nodeIn } from '../playback/queries.ts'
-import { displayName, type Inspected, type Scenario, type ScenarioContext } from './scenario-steps.ts'
+import type { Inspected, Scenario, ScenarioContext } from './scenario-steps.ts'
 
 /** The last of four participants. With three voters before it, its vote changes the size of a majority. */
 const NEWCOMER: NodeId = 'dov'
@@ -48,19 +48,16 @@ export const MEMBERSHIP: Scenario = {
       until: ({ now }) => hasVote(now) && isConfigurationCommitted(now),
     },
     {
-      text: (context) =>
-        context.texts.membership.leave(context.name(NEWCOMER), displayName(context, leaverIn(context.now))),
-      offers: ({ now, name, texts }) => {
-        const leaver = leaverIn(now)
-        return leaver === null
-          ? []
-          : [{ label: texts.membership.leaveButton(name(leaver.id)), actions: [{ do: 'leave', node: leaver.id }] }]
+      text: ({ began, name, texts }) => texts.membership.leave(name(NEWCOMER), name(leaverIn(began))),
+      offers: ({ began, name, texts }) => {
+        const node = leaverIn(began)
+        return [{ label: texts.membership.leaveButton(name(node)), actions: [{ do: 'leave', node }] }]
       },
-      until: (context) => removedVoters(context).length > 0 && isConfigurationCommitted(context.now),
+      until: ({ now, began }) =>
+        leaderIn(now)?.voters.includes(leaverIn(began)) === false && isConfigurationCommitted(now),
     },
     {
-      text: (context) =>
-        context.texts.membership.removed(context.name(removedVoters(context)[0]!), ...quorumIn(context.now)),
+      text: ({ now, began, name, texts }) => texts.membership.removed(name(leaverIn(began)), ...quorumIn(now)),
     },
   ],
 }
@@ -95,17 +92,7 @@ function isConfigurationCommitted(frame: ClusterFrame): boolean {
   )
 }
 
-/** The voter that is asked to leave: one of the first members, and a running one if possible. */
-function leaverIn(frame: ClusterFrame): DrawnNode | null {
-  const leader = leaderIn(frame)
-  const others = frame.nodes.filter(
-    ({ id }) => id !== NEWCOMER && id !== leader?.id && leader?.voters.includes(id) === true,
-  )
-  return others.findLast(({ state }) => state === 'up') ?? others.at(-1) ?? null
-}
-
-/** The first members that have no vote in the leader's newest configuration. */
-function removedVoters({ now, began }: ScenarioContext): readonly NodeId[] {
-  const leader = leaderIn(now)
-  return leader === null ? [] : began.nodes.map(({ id }) => id).filter((id) => !leader.voters.includes(id))
+/** The voter that is asked to leave: a follower among the first members. */
+function leaverIn({ nodes }: ClusterFrame): NodeId {
+  return nodes.findLast(({ id, role }) => id !== NEWCOMER && role !== 'leader')!.id
 }

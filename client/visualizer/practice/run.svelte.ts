@@ -1,11 +1,11 @@
 /** One run of a scenario: its current step, the actions that the step asks for, and what Next does. */
 import { SvelteMap } from 'svelte/reactivity'
 import type { Millis } from '../../../shared/raft/types.ts'
-import type { RecordingTimeline } from '../playback/timeline.ts'
 import type { ReachedStep } from './scenario-progress.ts'
 import type { Question, StepButton, Scenario } from './scenario-steps.ts'
-import type { UserAction } from '../../../shared/trace/types.ts'
+import type { ClusterFrame, UserAction } from '../../../shared/trace/types.ts'
 import { Playhead } from '../playhead.svelte.ts'
+import { freshItem } from '../tools.ts'
 import { PracticeSource } from './source.svelte.ts'
 
 /** Limit on the presses of Next that lead to a step, in case the run never reaches it. */
@@ -40,8 +40,10 @@ export class Run {
     this.#jumps = () => this.#goal !== null || jumps()
     this.#goal = { nth: from, presses: PRESSES_MAX }
     const onreplaced = (after: 'beginning' | 'actions'): void => {
-      if (after === 'beginning') this.playhead.first()
-      else if (this.#wasPlaying) this.playhead.play()
+      if (after === 'beginning') return this.playhead.first()
+      // Other steps may begin at this very time. Their texts are from before the actions.
+      this.playhead.go(this.playhead.at)
+      if (this.#wasPlaying) this.playhead.play()
       else this.playhead.next(this.#jumps())
     }
     this.source = new PracticeSource(scenario, rules, onreplaced, () => this.#skipToGoal())
@@ -56,13 +58,16 @@ export class Run {
   /** The scenario's current step. */
   readonly chapter = $derived.by((): ReachedStep => this.source.chapterAt(this.playhead.stop))
 
-  readonly offers = $derived.by((): readonly (StepButton & { readonly done: boolean })[] =>
-    this.chapter.offers.map((offer) => ({
-      ...offer,
-      done:
-        this.#isPending(offer) || wasDone(this.source.timeline, offer.actions, this.chapter.since, this.playhead.at),
-    })),
-  )
+  /** The step's buttons, each with the actions that the user has not done yet. */
+  readonly offers = $derived.by((): readonly (StepButton & { readonly done: boolean })[] => {
+    const [{ offers, doneAt }, { at, frame }] = [this.chapter, this.playhead]
+    return offers.map((offer) => {
+      const actions = offer.actions
+        .filter((action) => (doneAt.get(action) ?? Infinity) > at)
+        .map((action) => withUnusedText(action, frame))
+      return { label: offer.label, actions, done: actions.length === 0 || this.#isPending(actions) }
+    })
+  })
 
   /**
    * The actions that the current step waits for. Empty if they were done, possibly after the playhead, or if another
@@ -130,7 +135,7 @@ export class Run {
   #skipToGoal(): void {
     while (this.#goal !== null && !this.source.isBusy) {
       this.playhead.pause()
-      if (this.chapter.nth >= this.#goal.nth || this.#goal.presses-- === 0) {
+      if (this.chapter.nth >= this.#goal.nth || this.chapter.kind !== 'scripted' || this.#goal.presses-- === 0) {
         this.#goal = null
         this.#isReady = true
         return
@@ -149,7 +154,7 @@ export class Run {
     this.source.do(this.playhead.at, actions)
   }
 
-  #isPending({ actions }: StepButton): boolean {
+  #isPending(actions: readonly UserAction[]): boolean {
     const last = this.#last
     if (last === null || last.at < this.chapter.since || last.at >= this.playhead.at) return false
     return JSON.stringify(last.actions) === JSON.stringify(actions)
@@ -161,10 +166,8 @@ export class Run {
   }
 }
 
-/** True if all of these actions were recorded between `from` and `to`. */
-function wasDone(timeline: RecordingTimeline, actions: readonly UserAction[], from: Millis, to: Millis): boolean {
-  const done = timeline.events.flatMap((event) =>
-    event.is === 'deed' && event.at >= from && event.at <= to ? [JSON.stringify(event.deed)] : [],
-  )
-  return actions.every((action) => done.includes(JSON.stringify(action)))
+/** The user may have added an item with the offered text, and the guide could not tell the two apart. */
+function withUnusedText(action: UserAction, frame: ClusterFrame): UserAction {
+  const isUsed = action.do === 'add' && frame.edits.some(({ text }) => text === action.text)
+  return isUsed ? { ...action, text: freshItem(frame, 0) } : action
 }

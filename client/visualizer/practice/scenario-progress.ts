@@ -5,17 +5,23 @@ import { ENGLISH, type NarrationTexts } from '../playback/narration-en.ts'
 import { namesOf, type NodeNames } from '../playback/node-names.ts'
 import { frameAfter } from '../playback/apply-event.ts'
 import type { Inspected, Question, StepButton, Scenario, ScenarioContext, ScenarioStep } from './scenario-steps.ts'
-import { hasUserActed } from './script.ts'
+import { isScripted } from './script.ts'
 import type { UserAction, Event, ClusterFrame, Recording } from '../../../shared/trace/types.ts'
 
 /** A scenario step that has been reached, and when. */
 export interface ReachedStep {
+  /**
+   * `scripted`: the step's own text. The others replace it for the rest of the run, after something that no step asked
+   * for: `changed` before the last step, and `free` at it.
+   */
+  readonly kind: 'scripted' | 'changed' | 'free'
   readonly since: Millis
   /** The index of this step in the scenario, from 0. */
   readonly nth: number
   readonly text: string
   readonly offers: readonly StepButton[]
-  /** Null once the user has done something that no step offered, because the answer marked right may then be wrong. */
+  /** When the user did each offered action, or one that the step accepts in its place. Grows as events arrive. */
+  readonly doneAt: Map<UserAction, Millis>
   readonly question: Question | null
   /** The previous step's question, if this step shows its outcome. */
   readonly outcomeOf: Question | null
@@ -24,7 +30,7 @@ export interface ReachedStep {
   readonly isLast: boolean
 }
 
-/** Advances through a scenario's steps as events arrive. When a step's condition holds, the next step begins. */
+/** Advances through a scenario's steps as events arrive. When a step's condition holds, the next step begins. An action that the current step does not ask for ends the scenario, because the texts may then be false. */
 export class ScenarioProgress {
   readonly #steps: readonly ScenarioStep[]
   readonly #name: NodeNames
@@ -32,7 +38,6 @@ export class ScenarioProgress {
   readonly #began: ClusterFrame
   readonly #stages: ReachedStep[] = []
   readonly #events: Event[] = []
-  #actions: readonly UserAction[] = []
   #frame: ClusterFrame
 
   constructor(steps: readonly ScenarioStep[], name: NodeNames, began: ClusterFrame, texts: NarrationTexts = ENGLISH) {
@@ -52,54 +57,84 @@ export class ScenarioProgress {
 
   /** Takes the next event. Events must arrive in time order. */
   handleEvent(event: Event): void {
+    // A recording without a scenario has no steps to interrupt.
+    if (this.#steps.length === 0 || this.#current.kind !== 'scripted') return
     this.#events.push(event)
     this.#frame = frameAfter(this.#frame, event)
-    if (event.is === 'deed') this.#actions = [...this.#actions, event.deed]
+    if (event.is === 'deed' && !isScripted(event.deed)) {
+      const offered = this.#offeredFor(event.deed)
+      if (offered === undefined) return this.#interrupt()
+      this.#current.doneAt.set(offered, event.at)
+    }
     this.#advance()
   }
 
+  get #current(): ReachedStep {
+    return this.#stages.at(-1)!
+  }
+
+  /** The action that the current step still waits for, and that `action` stands for. */
+  #offeredFor(action: UserAction): UserAction | undefined {
+    const { nth, offers, doneAt } = this.#current
+    const accepts = this.#steps[nth]?.accepts
+    return offers
+      .flatMap(({ actions }) => actions)
+      .filter((offered) => !doneAt.has(offered))
+      .find((offered) => isSameAction(action, offered) || accepts?.(action, offered, this.#context()) === true)
+  }
+
   #advance(): void {
-    const last = this.#stages.at(-1)!.nth
-    let nth = last
+    let { nth } = this.#current
     while (this.#steps[nth]?.until?.(this.#context()) === true) nth++
-    if (nth > last) this.#enter(nth)
+    if (this.#steps[nth]?.assumes?.(this.#context()) === false) this.#interrupt()
+    else if (nth > this.#current.nth) this.#enter(nth)
   }
 
   #enter(nth: number): void {
     const step = this.#steps[nth]
     const context = this.#context()
-    const [text, offers] = [step?.text(context) ?? '', step?.offers?.(context) ?? []]
-    const isAsOffered = !hasUserActed({ actions: this.#actions.filter((action) => !this.#wasOffered(action)) })
-    const question = isAsOffered ? (step?.question?.(context) ?? null) : null
-    const outcomeOf = isAsOffered ? (this.#stages.at(-1)?.question ?? null) : null
-    const inspect = step?.inspect?.(context) ?? null
     this.#stages.push({
+      kind: 'scripted',
       since: this.#frame.at,
       nth,
-      text,
-      offers,
-      question,
-      outcomeOf,
-      inspect,
+      text: step?.text(context) ?? '',
+      offers: step?.offers?.(context) ?? [],
+      doneAt: new Map(),
+      question: step?.question?.(context) ?? null,
+      outcomeOf: this.#stages.at(-1)?.question ?? null,
+      inspect: step?.inspect?.(context) ?? null,
       isLast: step?.until === undefined,
     })
   }
 
-  #wasOffered(action: UserAction): boolean {
-    const offered = this.#stages.flatMap(({ offers }) => offers.flatMap(({ actions }) => actions))
-    return offered.some((one) => JSON.stringify(one) === JSON.stringify(action))
+  #interrupt(): void {
+    const kind = this.#current.isLast ? 'free' : 'changed'
+    this.#stages.push({
+      ...this.#current,
+      kind,
+      since: this.#frame.at,
+      text: this.#texts.interrupted[kind],
+      offers: [],
+      question: null,
+      outcomeOf: null,
+      inspect: null,
+    })
   }
 
   #context(): ScenarioContext {
     return {
       now: this.#frame,
       began: this.#began,
-      actions: this.#actions,
       events: this.#events,
       name: this.#name,
       texts: this.#texts,
     }
   }
+}
+
+function isSameAction(one: UserAction, other: UserAction): boolean {
+  if (one.do === 'add' && other.do === 'add') return one.node === other.node
+  return JSON.stringify(one) === JSON.stringify(other)
 }
 
 /** The steps that a scenario starting at `began` reaches in this recording. */

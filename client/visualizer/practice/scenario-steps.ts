@@ -1,6 +1,6 @@
 /** The types of scenarios and their steps, and the conditions and buttons that several scenarios share. */
 import type { NodeId } from '../../../shared/raft/types.ts'
-import { candidateIn, editsSince, leaderIn, nodeIn, sideOf } from '../playback/queries.ts'
+import { candidateIn, editsSince, leaderIn, nodeIn } from '../playback/queries.ts'
 import type { NarrationTexts } from '../playback/narration-en.ts'
 import type { NodeNames } from '../playback/node-names.ts'
 import type { Script } from './script.ts'
@@ -20,15 +20,13 @@ export interface ScenarioContext {
   readonly now: ClusterFrame
   /** The frame at the start of the scenario. */
   readonly began: ClusterFrame
-  /** The user's actions since the start. */
-  readonly actions: readonly UserAction[]
   /** The events since the start. Look for messages here: `now.flights` is not kept up to date. */
   readonly events: readonly Event[]
   readonly name: NodeNames
   readonly texts: NarrationTexts
 }
 
-/** A button that does what the step asks for. The step also advances if its condition is met in another way. */
+/** A button that does what the step asks for. */
 export interface StepButton {
   readonly label: string
   readonly actions: readonly UserAction[]
@@ -46,14 +44,21 @@ export interface Question {
 /** A node, or a message in flight, to show in the inspector. */
 export type Inspected = { readonly node: NodeId } | { readonly message: Flight }
 
-/** All functions but `until` are called once, when the step begins. */
+/**
+ * A step may assume that the user has done only what the steps asked for: anything else ends the scenario. `text`,
+ * `offers`, `question` and `inspect` are called once, when the step begins.
+ */
 export interface ScenarioStep {
   readonly text: (context: ScenarioContext) => string
   readonly offers?: (context: ScenarioContext) => readonly StepButton[]
-  /** Not for the last step. Null if the question makes no sense in this run. */
-  readonly question?: (context: ScenarioContext) => Question | null
+  /** Whether the text also allows `action` in place of an offered one. An item's text never matters. */
+  readonly accepts?: (action: UserAction, offered: UserAction, context: ScenarioContext) => boolean
+  /** Not for the last step. */
+  readonly question?: (context: ScenarioContext) => Question
   /** What the inspector opens with at this step. */
   readonly inspect?: (context: ScenarioContext) => Inspected | null
+  /** For a text that time alone can make false. When this no longer holds, the run has changed. */
+  readonly assumes?: (context: ScenarioContext) => boolean
   /** When this holds, the next step begins. The last step has none. A step whose condition already holds is skipped. */
   readonly until?: (context: ScenarioContext) => boolean
 }
@@ -99,25 +104,9 @@ function isLater(one: DrawnNode | null, other: DrawnNode | null): boolean {
   return one !== null && one.term > (other?.term ?? 0)
 }
 
-/** True if the initial leader is the current leader. */
-export function doesOldLead(context: ScenarioContext): boolean {
-  const leader = leaderIn(context.now)
-  return leader !== null && leader.id === oldLeader(context)?.id
-}
-
-/** True if the initial leader is not running, or cannot reach a majority. */
-export function isOldAway(context: ScenarioContext): boolean {
-  const old = oldLeader(context)
-  return old?.state !== 'up' || !isMajority(context.now, sideOf(context.now, old.id))
-}
-
 export function isOldFollowing(context: ScenarioContext): boolean {
   const [leader, old] = [leaderIn(context.now), oldLeader(context)]
   return leader !== null && old?.state === 'up' && old.id !== leader.id && old.leader === leader.id
-}
-
-export function isMajority({ nodes }: ClusterFrame, some: readonly NodeId[]): boolean {
-  return 2 * some.length > nodes.length
 }
 
 /** True if `has` holds for any edit submitted since the scenario began. */

@@ -1,4 +1,4 @@
-/** The practice scenarios. Each step shows a text until its condition holds, however that comes about. */
+/** The practice scenarios. Each step shows a text until its condition holds. */
 import type { Millis, NodeId } from '../../../shared/raft/types.ts'
 import {
   candidateIn,
@@ -6,24 +6,17 @@ import {
   doLogsAgree,
   editsSince,
   hasEdit,
-  areConnected,
   knowsCommitted,
   latestTerm,
   leaderIn,
-  nodeIn,
-  sideOf,
-  termOf,
   votesIn,
 } from '../playback/queries.ts'
 import {
   addButton,
   restoreButtons,
   displayName,
-  doesOldLead,
   hasChallenger,
   hasSuccessor,
-  isMajority,
-  isOldAway,
   isOldFollowing,
   someEdit,
   oldLeader,
@@ -36,7 +29,7 @@ import { FIGURE_8 } from './figure-8.ts'
 import { MEMBERSHIP } from './membership.ts'
 import { SNAPSHOT } from './snapshot.ts'
 import { isPreVote } from '../../../shared/trace/message-summary.ts'
-import type { DrawnNode, Edit, ClusterFrame, Participant } from '../../../shared/trace/types.ts'
+import type { DrawnNode, Edit, ClusterFrame, Participant, UserAction } from '../../../shared/trace/types.ts'
 
 const ELECTION: Scenario = {
   id: 'election',
@@ -85,23 +78,16 @@ const ONE_EDIT: Scenario = {
         addButton(
           context,
           'Rope',
-          context.now.nodes.find(({ role, state }) => role === 'follower' && state === 'up'),
+          context.now.nodes.find(({ role }) => role === 'follower'),
         ),
       ],
-      // The leader's own edits need no message.
-      until: (context) =>
-        someEdit(context, (edit) =>
-          isAtLeader(context.now, edit, (leader) => edit.askedOf !== leader.id || hasEdit(leader, edit)),
-        ),
+      accepts: (action, _, { now }) => action.do === 'add' && action.node !== leaderIn(now)?.id,
+      until: (context) => someEdit(context, () => true),
     },
     {
       text: (context) => {
-        const leader = leaderIn(context.now)
-        const sent = editsSince(context.now, context.began).find(({ askedOf }) => askedOf !== leader?.id)
-        return context.texts.oneEdit.sends(
-          displayName(context, nodeIn(context.now, sent?.askedOf ?? null)),
-          displayName(context, leader),
-        )
+        const [edit] = editsSince(context.now, context.began)
+        return context.texts.oneEdit.sends(context.name(edit!.askedOf), displayName(context, leaderIn(context.now)))
       },
       until: (context) => someEdit(context, (edit) => isAtLeader(context.now, edit, hasEdit)),
     },
@@ -114,21 +100,10 @@ const ONE_EDIT: Scenario = {
       until: (context) => someEdit(context, (edit) => isAtLeader(context.now, edit, knowsCommitted)),
     },
     {
-      text: (context) => {
-        const [leader, { oneEdit, log, edit }] = [leaderIn(context.now), context.texts]
-        const who = displayName(context, leader)
-        const earlier = editsSince(context.now, context.began).find(
-          (one) => leader !== null && termOf(leader, one) < leader.term,
-        )
-        return earlier === undefined ? oneEdit.committed(who) : log.commitsEarlier(who, edit(earlier.text, 1))
-      },
-      until: (context) =>
-        someEdit(context, (edit) => {
-          const running = context.now.nodes.filter(({ state }) => state === 'up')
-          return running.length > 0 && running.every((node) => knowsCommitted(node, edit))
-        }),
+      text: (context) => context.texts.oneEdit.committed(displayName(context, leaderIn(context.now))),
+      until: isOnEveryList,
     },
-    { text: ({ now, texts }) => (areAllRunning(now) ? texts.oneEdit.known : texts.oneEdit.knownToRunning) },
+    { text: ({ texts }) => texts.oneEdit.known },
   ],
 }
 
@@ -146,19 +121,23 @@ const LEADER_GONE: Scenario = {
           ? []
           : [{ label: texts.offers.crash(name(old.id)), actions: [{ do: 'crash', node: old.id }] }]
       },
-      until: (context) => isOldAway(context) || hasChallenger(context) || hasSuccessor(context),
+      accepts: (action, _, context) =>
+        action.do === 'pause' || action.do === 'leave'
+          ? action.node === oldLeader(context)?.id
+          : sidesOf(action, context)?.here.length === 1,
+      until: (context) => oldLeader(context)?.state !== 'up' || context.now.faults.length > 0,
     },
     {
       text: (context) =>
         hasLeft(context)
           ? context.texts.leaderGone.farewell(displayName(context, oldLeader(context)))
           : context.texts.leaderGone.silence,
-      until: (context) => hasChallenger(context) || hasSuccessor(context) || isOldBack(context),
+      until: (context) => hasChallenger(context) || hasSuccessor(context),
     },
     {
       text: (context) =>
         context.texts.leaderGone.asks(displayName(context, candidateIn(context.now)), latestTerm(context.now)),
-      until: (context) => hasSuccessor(context) || isOldBack(context),
+      until: hasSuccessor,
     },
     {
       text: (context) =>
@@ -172,16 +151,9 @@ const LEADER_GONE: Scenario = {
         const { text, leads, campaigns, follows } = context.texts.questions.leaderGone
         return { text: text(displayName(context, oldLeader(context))), answers: [leads, campaigns, follows], right: 2 }
       },
-      until: isOldBack,
+      until: isOldFollowing,
     },
-    {
-      text: (context) => {
-        const old = displayName(context, oldLeader(context))
-        return doesOldLead(context)
-          ? context.texts.leaderGone.leadsStill(old, latestTerm(context.now))
-          : context.texts.leaderGone.follows(old)
-      },
-    },
+    { text: (context) => context.texts.leaderGone.follows(displayName(context, oldLeader(context))) },
   ],
 }
 
@@ -205,14 +177,11 @@ const SPLIT_VOTE: Scenario = {
   steps: [
     {
       text: ({ texts }) => texts.splitVote.together,
-      until: (context) =>
-        leaderIn(context.now) !== null ||
-        campaigning(context).filter(({ term }) => term === latestTerm(context.now)).length === 2,
+      until: (context) => campaigning(context).filter(({ term }) => term === latestTerm(context.now)).length === 2,
     },
     {
       text: ({ texts }) => texts.splitVote.both,
-      until: ({ now }) =>
-        leaderIn(now) !== null || [...votesIn(now).values()].filter((voters) => voters.length === 2).length === 2,
+      until: ({ now }) => [...votesIn(now).values()].filter((voters) => voters.length === 2).length === 2,
     },
     {
       text: ({ texts }) => texts.splitVote.nobody,
@@ -224,11 +193,8 @@ const SPLIT_VOTE: Scenario = {
       until: ({ now }) => leaderIn(now) !== null,
     },
     {
-      text: (context) => {
-        const { now, began, texts } = context
-        const say = latestTerm(now) === latestTerm(began) + 1 ? texts.splitVote.notSplit : texts.splitVote.won
-        return say(displayName(context, leaderIn(now)), latestTerm(now))
-      },
+      text: (context) =>
+        context.texts.splitVote.won(displayName(context, leaderIn(context.now)), latestTerm(context.now)),
     },
   ],
 }
@@ -242,22 +208,21 @@ const CUT_IN_TWO: Scenario = {
     {
       text: ({ texts }) => texts.cutInTwo.cut,
       offers: partitionButtons,
-      until: (context) => {
-        const [here, there] = sidesOf(context)
-        return !isMajority(context.now, here) && isMajority(context.now, there) && areConnected(context.now, there)
-      },
+      accepts: (action, _, context) => sidesOf(action, context)?.here.length === 2,
+      until: ({ now }) => now.faults.length > 0,
     },
     {
       text: (context) =>
         context.texts.cutInTwo.silence(
-          context.texts.list(sidesOf(context)[1].map(context.name)),
+          context.texts.list(partition(context).there.map(context.name)),
           displayName(context, oldLeader(context)),
         ),
       question: ({ texts }) => {
         const { text, none, one, two } = texts.questions.cutInTwo
         return { text, answers: [none, one, two], right: 2 }
       },
-      until: (context) => (oldLeader(context)?.role === 'leader' && hasSuccessor(context)) || isHealed(context),
+      assumes: isOldUnaware,
+      until: hasSuccessor,
     },
     {
       text: ({ texts }) => texts.cutInTwo.twoLeaders,
@@ -270,39 +235,33 @@ const CUT_IN_TWO: Scenario = {
           ],
         },
       ],
-      until: (context) =>
-        (agreedEdit(context) !== undefined && pendingEdit(context) !== undefined) || isHealed(context),
+      accepts: (action, offered, context) => {
+        const { here } = partition(context)
+        return action.do === 'add' && offered.do === 'add' && here.includes(action.node) === here.includes(offered.node)
+      },
+      assumes: isOldUnaware,
+      until: (context) => {
+        const pending = editOn('here', context)
+        return (
+          editOn('there', context)?.agreed === true && pending !== undefined && hasEdit(oldLeader(context)!, pending)
+        )
+      },
     },
     {
-      text: (context) =>
-        context.texts.cutInTwo.onlyOne(
-          agreedEdit(context)?.text ?? '',
-          pendingEdit(context)?.text ?? '',
-          sidesOf(context)[0].length,
-        ),
+      text: (context) => context.texts.cutInTwo.onlyOne(editOn('there', context)!.text, editOn('here', context)!.text),
       offers: ({ texts }) => [{ label: texts.offers.mend, actions: [{ do: 'mend' }] }],
-      until: (context) => isOldFollowing(context) || isHealed(context),
+      assumes: (context) => isOldUnaware(context) || oldLeader(context)?.term === latestTerm(context.now),
+      until: isOldFollowing,
     },
     {
       text: (context) => context.texts.cutInTwo.laterTerm(displayName(context, leaderIn(context.began))),
-      until: (context) => doLogsAgree(context.now) || doesOldLead(context),
+      until: ({ now }) => doLogsAgree(now),
     },
     {
-      text: ({ now, began, texts }) =>
-        texts.cutInTwo.rolledBack(editsSince(now, began).find(({ agreed }) => !agreed)?.text ?? ''),
-      until: (context) => editsSince(context.now, context.began).every(({ agreed }) => agreed) || doesOldLead(context),
+      text: (context) => context.texts.cutInTwo.rolledBack(editOn('here', context)!.text),
+      until: isOnEveryList,
     },
-    {
-      text: (context) => {
-        const { cutInTwo } = context.texts
-        if (doesOldLead(context)) return cutInTwo.leadsStill(displayName(context, oldLeader(context)))
-        const count = editsSince(context.now, context.began).length
-        if (areAllRunning(context.now) && isHealed(context)) {
-          return count < 2 ? cutInTwo.same : cutInTwo.onEveryList(count)
-        }
-        return count < 2 ? cutInTwo.sameIfConnected : cutInTwo.onConnectedLists(count)
-      },
-    },
+    { text: ({ texts }) => texts.cutInTwo.onEveryList },
   ],
 }
 
@@ -316,35 +275,41 @@ function isAtLeader(now: ClusterFrame, edit: Edit, has: (node: DrawnNode, edit: 
   return leader !== null && has(leader, edit)
 }
 
-function areAllRunning({ nodes }: ClusterFrame): boolean {
-  return nodes.every(({ state }) => state === 'up')
+/** True if every node knows that the scenario's edits are committed. */
+function isOnEveryList({ now, began }: ScenarioContext): boolean {
+  return editsSince(now, began).every((edit) => now.nodes.every((node) => knowsCommitted(node, edit)))
 }
 
-function hasLeft(context: ScenarioContext): boolean {
-  const old = oldLeader(context)
-  return context.actions.some((action) => action.do === 'leave' && action.node === old?.id)
+function hasLeft({ events }: ScenarioContext): boolean {
+  return events.some((event) => event.is === 'deed' && event.deed.do === 'leave')
 }
 
-/** True if the initial leader reaches a majority again, and either leads or follows a leader. */
-function isOldBack(context: ScenarioContext): boolean {
-  return !isOldAway(context) && (isOldFollowing(context) || (doesOldLead(context) && doAllFollow(context.now)))
+/** True while the initial leader believes that it leads. With check-quorum, it steps down if the user waits. */
+function isOldUnaware(context: ScenarioContext): boolean {
+  return oldLeader(context)?.role === 'leader'
 }
 
-/** All nodes reach each other and follow one leader. */
-function isHealed({ now }: ScenarioContext): boolean {
-  return (
-    areConnected(
-      now,
-      now.nodes.map(({ id }) => id),
-    ) && doAllFollow(now)
-  )
+/** The initial leader's side of a partition, and the other side. */
+interface Sides {
+  readonly here: readonly NodeId[]
+  readonly there: readonly NodeId[]
 }
 
-/** The old leader's side of the partition, and the other side. */
-function sidesOf({ now, began }: ScenarioContext): readonly [here: readonly NodeId[], there: readonly NodeId[]] {
-  const old = leaderIn(began)
-  const here = old === null ? [] : sideOf(now, old.id)
-  return [here, now.nodes.flatMap(({ id }) => (here.includes(id) ? [] : [id]))]
+/** Null unless the action partitions the whole network. */
+function sidesOf(action: UserAction, { began }: ScenarioContext): Sides | null {
+  if (action.do !== 'cut' || action.some.length + action.others.length < began.nodes.length) return null
+  const { some, others } = action
+  return some.includes(leaderIn(began)!.id) ? { here: some, there: others } : { here: others, there: some }
+}
+
+/** The partition that the user made in the first step. */
+function partition(context: ScenarioContext): Sides {
+  return sidesOf(context.events.find((event) => event.is === 'deed')!.deed, context)!
+}
+
+/** The edit that the user made on this side of the partition. */
+function editOn(side: keyof Sides, context: ScenarioContext): Edit | undefined {
+  return editsSince(context.now, context.began).find(({ askedOf }) => partition(context)[side].includes(askedOf))
 }
 
 /**
@@ -360,21 +325,6 @@ function campaigning({ now, events }: ScenarioContext): readonly DrawnNode[] {
       role === 'candidate' &&
       state === 'up' &&
       requests.some((sent) => sent.from === id && sent.term === term && !isPreVote(sent)),
-  )
-}
-
-/** The latest edit that was agreed on the side of the partition opposite the old leader. */
-function agreedEdit(context: ScenarioContext): Edit | undefined {
-  const [, there] = sidesOf(context)
-  return editsSince(context.now, context.began).findLast(({ agreed, askedOf }) => agreed && there.includes(askedOf))
-}
-
-/** An edit that is in the old leader's log but not agreed. */
-function pendingEdit(context: ScenarioContext): Edit | undefined {
-  const [here] = sidesOf(context)
-  const old = oldLeader(context)
-  return editsSince(context.now, context.began).findLast(
-    (edit) => !edit.agreed && here.includes(edit.askedOf) && old !== null && hasEdit(old, edit),
   )
 }
 
@@ -431,10 +381,7 @@ export const KEEPER_SCENARIO: Scenario = {
       text: ({ now, began, texts }) =>
         texts.keptList.agreed(editsSince(now, began).find(({ agreed }) => agreed)?.text ?? ''),
       offers: wakeButtons,
-      until: (context) =>
-        someEdit(context, (edit) =>
-          context.now.nodes.every((node) => node.state === 'up' && knowsCommitted(node, edit)),
-        ),
+      until: isOnEveryList,
     },
     { text: ({ texts }) => texts.keptList.woken },
   ],
@@ -460,7 +407,7 @@ function sleepButtons({ now, texts, name }: ScenarioContext): readonly StepButto
 function wakeButtons({ now, texts, name }: ScenarioContext): readonly StepButton[] {
   const away = now.nodes.filter(({ state }) => state !== 'up')
   const label = texts.offers.resume(texts.list(away.map(({ id }) => name(id))))
-  return [{ label, actions: away.map(({ id, state }) => ({ do: state === 'paused' ? 'resume' : 'open', node: id })) }]
+  return [{ label, actions: away.map(({ id }) => ({ do: 'resume', node: id })) }]
 }
 
 /** All scenarios, in the recommended order. */

@@ -34,7 +34,6 @@ export function scripted(action: UserAction): UserAction & { readonly isScripted
   return { ...action, isScripted: true }
 }
 
-/** True if any of the actions is the user's own. */
-export function hasUserActed({ actions }: { readonly actions: readonly UserAction[] }): boolean {
-  return actions.some((action) => !('isScripted' in action))
+export function isScripted(action: UserAction): boolean {
+  return 'isScripted' in action
 }

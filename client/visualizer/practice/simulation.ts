@@ -203,8 +203,9 @@ export class PracticeSimulation {
   }
 
   #do(action: UserAction): void {
-    const hasKeeper = this.practice.keeper !== undefined
-    if (hasKeeper && (action.do === 'pause' || action.do === 'resume' || action.do === 'open')) {
+    const { keeper } = this.practice
+    const isVisibility = action.do === 'pause' || action.do === 'resume' || action.do === 'open'
+    if (isVisibility && keeper !== undefined && action.node !== keeper.node) {
       this.#changeVisibility(action, action.node)
     } else this.#act(action)
   }

@@ -23,25 +23,27 @@ export const SNAPSHOT: Scenario = {
         const node = lastFollower(context)
         return [{ label: context.texts.offers.crash(context.name(node)), actions: [{ do: 'crash', node }] }]
       },
-      until: (context) => absent(context) !== null && absent(context)?.state !== 'up',
+      until: (context) => absent(context)?.state !== 'up',
     },
     {
       text: (context) => context.texts.snapshot.away(absentName(context), lastIndexOf(absent(context))),
       offers: (context) => [
         {
           label: context.texts.snapshot.addButton,
-          actions: itemsToCompact(context).flatMap((item) => addButton(context, item, writer(context)).actions),
+          actions: ITEMS.flatMap((item) => addButton(context, item, leaderIn(context.now)).actions),
         },
       ],
-      until: (context) => isBack(context) || needsSnapshot(context),
+      accepts: (action) => action.do === 'add',
+      until: needsSnapshot,
     },
     {
       text: (context) =>
         context.texts.snapshot.compacted(leaderName(context), leaderIn(context.now)?.snapshotIndex ?? 0),
-      offers: (context) => [addButton(context, 'Oats', writer(context))],
+      offers: (context) => [addButton(context, 'Oats', leaderIn(context.now))],
+      accepts: (action) => action.do === 'add',
       until: (context) => {
         const leader = leaderIn(context.now)
-        return isBack(context) || (needsSnapshot(context) && leader !== null && leader.commitIndex >= leader.log.first)
+        return leader !== null && leader.commitIndex >= leader.log.first
       },
     },
     {
@@ -58,20 +60,18 @@ export const SNAPSHOT: Scenario = {
           right: 2,
         }
       },
-      until: (context) =>
-        snapshotSent(context) !== null || isCaughtUp(context) || (isBack(context) && !needsSnapshot(context)),
+      until: (context) => snapshotSent(context) !== null,
     },
     {
       text: (context) => {
-        const [sent, { snapshot }] = [snapshotSent(context), context.texts]
-        if (sent === null) return snapshot.catchesUp(absentName(context))
-        return snapshot.sends(context.name(sent.from), sent.fields?.lastIncludedIndex ?? 0)
+        const { from, fields } = snapshotSent(context)!
+        return context.texts.snapshot.sends(context.name(from), fields?.lastIncludedIndex ?? 0)
       },
       inspect: (context) => {
         const message = snapshotSent(context)
         return message && { message }
       },
-      until: (context) => hasInstalled(context) || isCaughtUp(context),
+      until: hasInstalled,
     },
     {
       text: (context) => context.texts.snapshot.installed(absentName(context), absent(context)?.snapshotIndex ?? 0),
@@ -82,30 +82,18 @@ export const SNAPSHOT: Scenario = {
       until: isCaughtUp,
     },
     {
-      text: (context) => context.texts.snapshot[hasInstalled(context) ? 'caughtUp' : 'notNeeded'](absentName(context)),
+      text: (context) => context.texts.snapshot.caughtUp(absentName(context)),
     },
   ],
-}
-
-/**
- * Enough items to trigger a compaction. The user's own items may have caused one already, and the next is due only once
- * the log is as large as that snapshot.
- */
-function itemsToCompact({ actions }: ScenarioContext): readonly string[] {
-  const own = actions.filter((action) => action.do === 'add').length
-  return [...ITEMS, ...Array.from({ length: own === 0 ? 0 : own + ITEMS.length }, (_, k) => `Item ${k + 1}`)]
 }
 
 function lastFollower({ began }: ScenarioContext): NodeId {
   return began.nodes.findLast(({ role }) => role !== 'leader')!.id
 }
 
-/** The first node that the user stopped, in its current state. */
-function absent({ now, actions }: ScenarioContext): DrawnNode | null {
-  const [stopped = null] = actions.flatMap((one) =>
-    one.do === 'crash' || one.do === 'leave' || one.do === 'pause' ? [one.node] : [],
-  )
-  return nodeIn(now, stopped)
+/** The node that the user is asked to crash, in its current state. */
+function absent(context: ScenarioContext): DrawnNode | null {
+  return nodeIn(context.now, lastFollower(context))
 }
 
 function absentName(context: ScenarioContext): string {
@@ -116,17 +104,8 @@ function leaderName(context: ScenarioContext): string {
   return displayName(context, leaderIn(context.now))
 }
 
-/** The node on which items are added. */
-function writer({ now }: ScenarioContext): DrawnNode | undefined {
-  return leaderIn(now) ?? now.nodes.find(({ state }) => state === 'up')
-}
-
 function lastIndexOf(node: DrawnNode | null): Index {
   return node === null ? 0 : node.log.first + node.log.cells.length - 1
-}
-
-function isBack(context: ScenarioContext): boolean {
-  return absent(context)?.state === 'up'
 }
 
 /** True if the leader's log no longer has the entry that the absent node needs next. */

@@ -4,7 +4,6 @@ import type { NodeId } from '../../../shared/raft/types.ts'
 import { leaderIn } from '../../../client/visualizer/playback/queries.ts'
 import { frameAt } from '../../../client/visualizer/playback/timeline.ts'
 import { SCENARIOS } from '../../../client/visualizer/practice/scenarios.ts'
-import { stagesOf } from '../../../client/visualizer/practice/scenario-progress.ts'
 import type { Scenario } from '../../../client/visualizer/practice/scenario-steps.ts'
 import type { Sentence } from '../../../client/visualizer/playback/narrator.ts'
 import { narrateAll } from '../../support/narrate.ts'
@@ -102,10 +101,10 @@ test('narrates a partition, and the rollback and resend of an edit from the mino
       "The network is repaired.",
       "Ana learns of term 2 and becomes a follower.",
       "Ana and Ben follow Dov in term 2. Ben sends “Kite” to the leader, Dov.",
-      "Ana discards “Kite”: it was never committed.",
+      "Ana discards its old, uncommitted copy of “Kite”. A resent edit is a new entry.",
       "Dov writes “Kite” to its log and sends it to the others.",
       "Ana, Chi and Eve have stored “Kite”.",
-      "Ben discards “Kite”: it was never committed.",
+      "Ben discards its old, uncommitted copy of “Kite”. A resent edit is a new entry.",
       "Ben has stored “Kite”.",
       "Dov knows that a majority has stored “Kite”, so it is committed.",
       "Ana, Ben, Chi and Eve learn that “Kite” is committed.",
@@ -198,7 +197,7 @@ test("a node that is notified of its leader's crash gives that as its reason to 
 })
 
 test('R5: an entry of an earlier term is narrated as committed through an entry of the leader’s own term, not by its majority', async () => {
-  const { recording, at: began } = await recorded('one-edit', 600, (leader, [other]) => [
+  const { recording } = await recorded('one-edit', 600, (leader, [other]) => [
     at(0, { do: 'add', node: other!, text: 'Rope' }),
     at(30, { do: 'crash', node: leader }),
   ])
@@ -208,9 +207,6 @@ test('R5: an entry of an earlier term is narrated as committed through an entry 
   expect(commits[0]).toMatch(
     /^\w+ knows that a majority has stored an entry of its own term\. That entry and all earlier ones are now committed: “Rope”\.$/,
   )
-  const scenario = SCENARIOS.find(({ id }) => id === 'one-edit')!
-  const texts = stagesOf(scenario, recording, began).map(({ text }) => text)
-  expect(texts[3]).toBe(commits[0])
 })
 
 test('a cut between two nodes is narrated as a cut link, not as a partition', async () => {

@@ -173,21 +173,3 @@ test('Play, and going back to the start, show the same steps of the figure-8 sce
   expect((await walk(run, () => run.next())).map(({ text }) => text)).toEqual(played.map(({ text }) => text))
   run.close()
 })
-
-test.each([0, 1, 2, 3, 4, 5])(
-  'after a fault by the user at step index %i, the figure-8 scenario says that the run was changed',
-  async (nth) => {
-    const run = await begin(FIGURE_8, 'paper', true)
-    await walk(run, () => run.next(), nth)
-    run.do([{ do: 'mend' }])
-    await settle(run)
-    await walk(run, () => run.next())
-    expect(run.source.newest).toMatchObject({
-      text: expect.stringMatching(/^You changed the run/),
-      outcomeOf: null,
-      inspect: null,
-    })
-    expect(run.chapter).toBe(run.source.newest)
-    run.close()
-  },
-)

@@ -1,13 +1,10 @@
 /** The sentences and the question of the log-repair scenario, checked against the nodes' logs and messages. */
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { leaderIn, nodeIn } from '../../../client/visualizer/playback/queries.ts'
-import { findSeed } from '../../../client/visualizer/practice/find-seed.ts'
 import { LOG_REPAIR } from '../../../client/visualizer/practice/log-repair.ts'
-import { stagesOf, type ReachedStep } from '../../../client/visualizer/practice/scenario-progress.ts'
-import { recordPractice, withActions } from '../../../client/visualizer/practice/simulation.ts'
-import { RecordingTimeline } from '../../../client/visualizer/playback/timeline.ts'
+import type { ReachedStep } from '../../../client/visualizer/practice/scenario-progress.ts'
 import type { NodeId } from '../../../shared/raft/types.ts'
-import type { ClusterFrame, Flight, MessageSummary, StepEvent, UserAction } from '../../../shared/trace/types.ts'
+import type { ClusterFrame, Flight, MessageSummary, StepEvent } from '../../../shared/trace/types.ts'
 import { begin, settle, startInProcessWorker } from '../practice-in-process.ts'
 
 const PRESSES_MAX = 25
@@ -169,22 +166,3 @@ describe.each(['paper', 'ours'] as const)(
     })
   },
 )
-
-/** The steps reached when the user acts at the start. */
-async function stepsAfter(actionsFor: (leader: NodeId) => readonly UserAction[]): Promise<readonly ReachedStep[]> {
-  const { practice, at } = (await findSeed(LOG_REPAIR, 'paper'))!
-  const leader = leaderIn(new RecordingTimeline(await recordPractice(practice, at)).frameAt(at))!.id
-  return stagesOf(LOG_REPAIR, await recordPractice(withActions(practice, at, actionsFor(leader)), at + 600), at)
-}
-
-test('the log-repair scenario does not credit a crashed leader with the repair', async () => {
-  const steps = await stepsAfter((node) => [{ do: 'crash', node }, { do: 'mend' }])
-  expect(steps.map(({ nth }) => nth)).toEqual([0, 1, 6])
-  expect(steps.at(-1)!.text).toMatch(/^\w+ lost the leadership before/)
-})
-
-test('the log-repair scenario does not ask to repair a network that the user has already repaired', async () => {
-  const steps = await stepsAfter(() => [{ do: 'mend' }])
-  expect(steps).toHaveLength(7)
-  expect(steps[2]).toMatchObject({ text: expect.stringMatching(/prevLogTerm 2\.$/), offers: [] })
-})

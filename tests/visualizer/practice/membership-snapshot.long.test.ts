@@ -10,12 +10,11 @@ import { legendKinds } from '../../../client/visualizer/messages.ts'
 import { leaderIn, nodeIn } from '../../../client/visualizer/playback/queries.ts'
 import type { RecordingTimeline } from '../../../client/visualizer/playback/timeline.ts'
 import { MEMBERSHIP } from '../../../client/visualizer/practice/membership.ts'
-import type { Run } from '../../../client/visualizer/practice/run.svelte.ts'
 import type { ReachedStep } from '../../../client/visualizer/practice/scenario-progress.ts'
 import type { Scenario } from '../../../client/visualizer/practice/scenario-steps.ts'
 import { SNAPSHOT } from '../../../client/visualizer/practice/snapshot.ts'
 import { shapeOf } from '../../../client/visualizer/shape.ts'
-import type { ClusterFrame, DrawnNode, StepEvent, UserAction } from '../../../shared/trace/types.ts'
+import type { ClusterFrame, DrawnNode, StepEvent } from '../../../shared/trace/types.ts'
 import { begin, settle, startInProcessWorker } from '../practice-in-process.ts'
 
 const PRESSES_MAX = 200
@@ -36,21 +35,15 @@ interface Walk {
   readonly turns: readonly StepEvent[]
 }
 
-/** Presses Next up to the last step. `instead` gives the user's own actions for the first press at a step. */
-async function walk(
-  scenario: Scenario,
-  rules: 'paper' | 'ours',
-  instead?: (run: Run) => readonly UserAction[],
-): Promise<Walk> {
+/** Presses Next up to the last step. */
+async function walk(scenario: Scenario, rules: 'paper' | 'ours'): Promise<Walk> {
   const run = await begin(scenario, rules, true)
   const steps: SeenStep[] = []
   for (let presses = 0; presses < PRESSES_MAX; presses++) {
     const isNew = steps.at(-1)?.nth !== run.chapter.nth
     if (isNew) steps.push({ ...run.chapter, frame: run.playhead.frame })
     if (run.chapter.isLast) break
-    const own = isNew ? (instead?.(run) ?? []) : []
-    if (own.length > 0) run.do(own)
-    else run.next()
+    run.next()
     await settle(run)
   }
   const { timeline } = run.source
@@ -213,43 +206,4 @@ describe.each(['paper', 'ours'] as const)('under the %s rules', (rules) => {
       `${who} installs the snapshot up to entry 4.`,
     ])
   })
-})
-
-test('the snapshot scenario claims no snapshot if the node returns before the log is compacted', async () => {
-  const { steps, turns } = await walk(SNAPSHOT, 'paper', ({ chapter, playhead }) =>
-    chapter.nth === 1 ? [{ do: 'open', node: playhead.frame.nodes.find(({ state }) => state === 'gone')!.id }] : [],
-  )
-  expect(turns.flatMap(({ said }) => said.map(({ type }) => type))).not.toContain('InstallSnapshot')
-  expect(steps.at(-1)!.text).toMatch(/has caught up without a snapshot\./)
-  expect(steps.map(({ text }) => text).join(' ')).not.toMatch(/has replaced|InstallSnapshot/)
-})
-
-test.each([1, 2, 3, 4, 6, 12])(
-  'Next alone leads to a snapshot transfer after the user has first added %i items',
-  async (count) => {
-    const { steps } = await walk(SNAPSHOT, 'paper', ({ chapter, playhead }) =>
-      Array.from({ length: chapter.nth === 0 ? count : 0 }, (_, k) => ({
-        do: 'add',
-        node: leaderIn(playhead.frame)!.id,
-        text: `Own ${k}`,
-      })),
-    )
-    expect(steps.at(-1)!.text).toMatch(/has caught up\. Entries after the snapshot/)
-  },
-)
-
-test('the membership scenario gives the true majority, and asks no question, if a voter leaves before the learner is promoted', async () => {
-  const { steps } = await walk(MEMBERSHIP, 'paper', ({ chapter, playhead }) =>
-    chapter.nth === 1 ? [{ do: 'leave', node: playhead.frame.nodes.find(({ role }) => role === 'follower')!.id }] : [],
-  )
-  expect(steps.at(-1)!.isLast).toBe(true)
-  expect(steps.filter(({ question }) => question !== null)).toEqual([])
-  const claims = steps.flatMap(({ text, frame }) => {
-    const [, majority, voters] = /(\d) of (\d)/.exec(text) ?? []
-    return voters === undefined
-      ? []
-      : [{ said: [Number(majority), Number(voters)], count: leaderIn(frame)!.voters.length }]
-  })
-  expect(steps.find(({ nth }) => nth === 4)!.text).toContain('already needs 2 of 3')
-  for (const { said, count } of claims) expect(said).toEqual([Math.floor(count / 2) + 1, count])
 })

@@ -19,6 +19,4 @@ export const figure8: typeof english = {
     `${rival} führt und überschreibt „${item}“, obwohl eine Mehrheit es gespeichert hatte. Es war nie committet, also wartet der Tab von ${old} noch und wird die Änderung als neuen Eintrag noch einmal schicken.`,
   safe: (old, rival, item) =>
     `${rival} committet Index 2 erst jetzt, da ein Eintrag des eigenen Terms auf einer Mehrheit liegt. Das hätte auch „${item}“ gesichert: Eine Mehrheit mit dem Eintrag von ${old} aus Term 3 hätte nicht für ${rival} gestimmt.`,
-  interrupted:
-    'Du hast den Ablauf verändert, daher folgt er vielleicht nicht mehr Abbildung 8 des Raft-Papers. Drück auf den Namen des Szenarios, um neu zu beginnen.',
 }

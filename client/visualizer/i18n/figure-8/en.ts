@@ -22,6 +22,4 @@ export const figure8 = {
     `${rival} leads and overwrites “${item}”, although a majority had stored it. It was never committed, so ${old}’s tab still waits, and will send the edit again as a new entry.`,
   safe: (old: string, rival: string, item: string) =>
     `${rival} commits index 2 only now, with an entry of its own term on a majority. The same would have made “${item}” safe: a majority with ${old}’s entry of term 3 would have refused to vote for ${rival}.`,
-  interrupted:
-    'You changed the run, so it may no longer follow Figure 8 of the Raft paper. Press the scenario’s name to start over.',
 }

@@ -19,6 +19,4 @@ export const figure8: typeof english = {
     `${rival} lidera y sobrescribe «${item}», aunque una mayoría lo había guardado. Nunca estuvo comprometido, así que la pestaña de ${old} sigue esperando y lo enviará otra vez como una entrada nueva.`,
   safe: (old, rival, item) =>
     `${rival} compromete el índice 2 solo ahora, con una entrada de su propio mandato en una mayoría. Eso mismo habría protegido «${item}»: una mayoría con la entrada del mandato 3 de ${old} no habría votado por ${rival}.`,
-  interrupted:
-    'Has cambiado la simulación, así que puede que ya no siga la figura 8 del artículo de Raft. Pulsa el nombre del escenario para empezar de nuevo.',
 }

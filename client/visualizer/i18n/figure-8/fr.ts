@@ -19,6 +19,4 @@ export const figure8: typeof english = {
     `${rival} est leader et écrase « ${item} », alors qu’une majorité l’avait enregistré. L’entrée n’a jamais été validée : ${old} attend donc toujours, et son onglet renverra la modification comme nouvelle entrée.`,
   safe: (old, rival, item) =>
     `${rival} ne valide l’index 2 que maintenant, avec une entrée de son propre mandat sur une majorité. Cela aurait aussi protégé « ${item} » : une majorité ayant l’entrée écrite par ${old} au mandat 3 aurait refusé de voter pour ${rival}.`,
-  interrupted:
-    'Vous avez modifié le déroulement : il ne suit peut-être plus la figure 8 de l’article sur Raft. Appuyez sur le nom du scénario pour recommencer.',
 }

@@ -21,6 +21,4 @@ export const logRepair: typeof english = {
   matches: (who, index) =>
     `matchIndex für ${who} ist jetzt ${index}. Überschrieben werden nur Einträge, die nicht committet sind.`,
   resent: (who) => `Der Tab von ${who} hat seine Änderungen noch einmal geschickt, und sie wurden neue Einträge.`,
-  interrupted: (leader) =>
-    `${leader} hat die Führung verloren, bevor die Reparatur bestätigt war. Jeder neue Leader prüft das Log jedes Followers auf dieselbe Weise.`,
 }

@@ -20,6 +20,4 @@ export const logRepair = {
   matches: (who: string, index: number) =>
     `matchIndex for ${who} is now ${index}. Only uncommitted entries are ever overwritten.`,
   resent: (who: string) => `${who}’s tab has sent its items again, and they became new entries.`,
-  interrupted: (leader: string) =>
-    `${leader} lost the leadership before it saw the repair succeed. Every new leader checks each follower’s log in the same way.`,
 }

@@ -20,6 +20,4 @@ export const logRepair: typeof english = {
     `En ambos registros la entrada 1 es del mandato 1, así que esta vez pasa la comprobación. ${who} borra sus entradas a partir de la 2 y guarda las de ${leader}.`,
   matches: (who, index) => `El matchIndex de ${who} es ahora ${index}. Solo se sobrescriben entradas no comprometidas.`,
   resent: (who) => `La pestaña de ${who} ha reenviado sus elementos, que ahora son entradas nuevas.`,
-  interrupted: (leader) =>
-    `${leader} perdió el liderazgo antes de ver terminada la reparación. Cada nuevo líder comprueba igual el registro de cada seguidor.`,
 }

@@ -21,6 +21,4 @@ export const logRepair: typeof english = {
   matches: (who, index) =>
     `Pour ${who}, matchIndex vaut maintenant ${index}. Seules des entrées non validées peuvent être écrasées.`,
   resent: (who) => `${who} a renvoyé ses éléments, qui sont devenus de nouvelles entrées.`,
-  interrupted: (leader) =>
-    `${leader} a cessé d’être leader avant de voir la réparation aboutir. Chaque nouveau leader vérifie de la même façon le journal de chaque suiveur.`,
 }

@@ -21,6 +21,4 @@ export const logRepair: typeof english = {
   matches: (who, index) =>
     `${who}のmatchIndexは${index}になりました。上書きされるのは、コミットされていないエントリだけです。`,
   resent: (who) => `${who}のタブが項目を送り直し、新しいエントリになりました。`,
-  interrupted: (leader) =>
-    `${leader}は修復の完了を確認する前にリーダーではなくなりました。新しいリーダーも、同じ方法で各フォロワーのログを検査します。`,
 }

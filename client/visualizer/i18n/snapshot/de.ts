@@ -5,7 +5,7 @@ export const snapshot: typeof english = {
   crash: (who) =>
     `Ein Log kann nicht ewig wachsen, also verwerfen Knoten alte Einträge. Und wenn ein anderer sie noch braucht? Lass ${who} abstürzen.`,
   away: (who, index) =>
-    `${who} ist weg, das Log dort endet bei Eintrag ${index}. Füge etwas hinzu, bis der Leader sein Log kürzt. Das geschieht hier viel früher als in echten Tabs.`,
+    `${who} ist weg, das Log dort endet bei Eintrag ${index}. Füge drei Dinge hinzu, dann kürzt der Leader sein Log. Das geschieht hier viel früher als in echten Tabs.`,
   addButton: 'Mehrere hinzufügen',
   compacted: (leader, index) =>
     `${leader} hat alle Einträge bis ${index} durch einen Snapshot ersetzt: die Liste, wie sie danach war. Füge noch etwas hinzu.`,
@@ -23,8 +23,6 @@ export const snapshot: typeof english = {
     `${who} hat Log und Liste durch den Snapshot ersetzt. Der commitIndex springt auf ${index}, denn ein Snapshot enthält nur committete Einträge.`,
   caughtUp: (who) =>
     `${who} hat aufgeholt. Einträge nach dem Snapshot kommen in gewöhnlichen AppendEntries-Nachrichten.`,
-  catchesUp: (who) => `${who} ist zurück, und das Log des Leaders hat noch, was als Nächstes fehlt.`,
-  notNeeded: (who) => `${who} hat ohne Snapshot aufgeholt. Drück auf den Namen des Szenarios, um neu zu beginnen.`,
 
   takes: (who, index) => `${who} erstellt einen Snapshot bis Eintrag ${index}.`,
   asks: (who, to) => `${who} fragt, wie viel vom Snapshot ${to} schon hat.`,

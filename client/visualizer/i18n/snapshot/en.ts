@@ -4,7 +4,7 @@ export const snapshot = {
   crash: (who: string) =>
     `A log cannot grow forever, so nodes discard old entries. What if another node still needs them? Crash ${who}.`,
   away: (who: string, index: number) =>
-    `${who} is away, and its log ends at entry ${index}. Add items until the leader compacts its log, which happens far sooner here than in real tabs.`,
+    `${who} is away, and its log ends at entry ${index}. Add three items, and the leader compacts its log. That happens far sooner here than in real tabs.`,
   addButton: 'Add items',
   compacted: (leader: string, index: number) =>
     `${leader} has replaced all entries up to ${index} with a snapshot: the list as it was after them. Add one more item.`,
@@ -22,8 +22,6 @@ export const snapshot = {
     `${who} has replaced its log and its list with the snapshot. Its commitIndex jumps to ${index}, because a snapshot holds only committed entries.`,
   caughtUp: (who: string) =>
     `${who} has caught up. Entries after the snapshot reach it in ordinary AppendEntries messages.`,
-  catchesUp: (who: string) => `${who} is back, and the leader’s log still has what it needs next.`,
-  notNeeded: (who: string) => `${who} has caught up without a snapshot. Press the scenario’s name to start over.`,
 
   // Narration and labels, in any recording.
   takes: (who: string, index: number) => `${who} takes a snapshot up to entry ${index}.`,

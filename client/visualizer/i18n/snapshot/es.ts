@@ -5,7 +5,7 @@ export const snapshot: typeof english = {
   crash: (who) =>
     `Un registro no puede crecer sin fin, así que los nodos descartan entradas antiguas. ¿Y si otro aún las necesita? Haz caer a ${who}.`,
   away: (who, index) =>
-    `${who} no está, y su registro acaba en la entrada ${index}. Añade elementos hasta que el líder compacte su registro: aquí ocurre mucho antes que en pestañas reales.`,
+    `${who} no está, y su registro acaba en la entrada ${index}. Añade tres elementos y el líder compactará su registro: aquí ocurre mucho antes que en pestañas reales.`,
   addButton: 'Añadir elementos',
   compacted: (leader, index) =>
     `${leader} sustituyó todas las entradas hasta la ${index} por una instantánea: la lista tal como quedó tras ellas. Añade un elemento más.`,
@@ -23,8 +23,6 @@ export const snapshot: typeof english = {
     `${who} sustituyó su registro y su lista por la instantánea. Su commitIndex salta a ${index}, porque una instantánea solo contiene entradas comprometidas.`,
   caughtUp: (who) =>
     `${who} se ha puesto al día. Las entradas posteriores a la instantánea le llegan en mensajes AppendEntries normales.`,
-  catchesUp: (who) => `${who} ha vuelto, y el registro del líder aún tiene lo que necesita ahora.`,
-  notNeeded: (who) => `${who} se puso al día sin instantánea. Pulsa el nombre del escenario para empezar de nuevo.`,
 
   takes: (who, index) => `${who} toma una instantánea hasta la entrada ${index}.`,
   asks: (who, to) => `${who} pregunta cuánto de su instantánea tiene ya ${to}.`,

@@ -5,7 +5,7 @@ export const snapshot: typeof english = {
   crash: (who) =>
     `Un journal ne peut pas grandir sans fin : les nœuds suppriment les anciennes entrées. Et si un autre en a encore besoin ? Faites planter ${who}.`,
   away: (who, index) =>
-    `${who} n’est plus là, et son journal s’arrête à l’entrée ${index}. Ajoutez des éléments jusqu’à ce que le leader compacte son journal, bien plus tôt ici que dans de vrais onglets.`,
+    `${who} n’est plus là, et son journal s’arrête à l’entrée ${index}. Ajoutez trois éléments, et le leader compactera son journal, bien plus tôt ici que dans de vrais onglets.`,
   addButton: 'Ajouter des éléments',
   compacted: (leader, index) =>
     `${leader} a remplacé toutes les entrées jusqu’à ${index} par un instantané : la liste telle qu’elle était après elles. Ajoutez encore un élément.`,
@@ -23,8 +23,6 @@ export const snapshot: typeof english = {
     `${who} a remplacé son journal et sa liste par l’instantané. Son commitIndex passe à ${index}, car un instantané ne contient que des entrées validées.`,
   caughtUp: (who) =>
     `${who} a rattrapé son retard. Les entrées qui suivent l’instantané lui parviennent par des messages AppendEntries ordinaires.`,
-  catchesUp: (who) => `${who} est de retour, et le journal du leader contient encore la suite qu’il lui faut.`,
-  notNeeded: (who) => `${who} a rattrapé son retard sans instantané. Appuyez sur le nom du scénario pour recommencer.`,
 
   takes: (who, index) => `${who} prend un instantané jusqu’à l’entrée ${index}.`,
   asks: (who, to) => `${who} demande quelle part de son instantané ${to} possède déjà.`,
