@@ -95,6 +95,12 @@
     void [instruction, offers.length, question]
     if (document.activeElement === document.body) instructionElement.focus({ preventScroll: true })
   })
+
+  function startOver({ currentTarget }: { readonly currentTarget: HTMLElement }): void {
+    // Otherwise the focus passes to a neighbour while the new run loads, and never reaches its text.
+    currentTarget.blur()
+    onagain()
+  }
 </script>
 
 <section class="guide" aria-label={GUIDE.scenario}>
@@ -134,7 +140,7 @@
         </button>
       {/each}
       {#if isChanged}
-        <button type="button" class="button solid small" onclick={onagain}>{NARRATION.interrupted.startOver}</button>
+        <button type="button" class="button solid small" onclick={startOver}>{NARRATION.interrupted.startOver}</button>
       {:else if isLast && next !== undefined}
         <a class="button solid small" href="#practice/{next.id}">
           {NARRATION.titles[next.id]}<ToolIcon name="right" size={14} />
