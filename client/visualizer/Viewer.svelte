@@ -530,7 +530,7 @@
       padding-bottom: calc(4rem + env(safe-area-inset-bottom));
     }
     .window .water {
-      flex: 1 0 15.25rem;
+      flex: 1 0 14rem;
       grid-template: 0 minmax(0, 1fr) auto / minmax(0, 1fr) auto;
     }
     .window .chart {
