@@ -74,7 +74,8 @@ export function largeClusterRadius(places: ReadonlyMap<NodeId, Place>, space: Sp
     (least, one, nth) => Math.min(least, ...all.slice(nth + 1).map((other) => distance(one, other))),
     Infinity,
   )
-  return Math.max(RADIUS_MIN, Math.min(nodeRadius(space) * 0.8, nearest * 0.36))
+  // In the smallest diagram, crowded nodes give up the minimum size rather than overlap.
+  return Math.min(Math.max(RADIUS_MIN, Math.min(nodeRadius(space) * 0.8, nearest * 0.36)), nearest * 0.48)
 }
 
 interface LabelInput {
