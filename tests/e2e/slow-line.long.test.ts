@@ -14,7 +14,8 @@ const EDITS = 200
 
 test('C1b N3d: a phone at 64 kbit/s gets 200 offline edits agreed', () =>
   environment.play(async (scenario) => {
-    scenario.allowErrors(/502|WebSocket/)
+    // The phone may reconnect by polling. If that session times out on this line, its last requests get a 400.
+    scenario.allowErrors(/502|WebSocket|400 \(Bad Request\)/)
     const computer = await scenario.createList('computer', 'computer', 'Groceries')
     await computer.add('Milk')
     await enableKeeper(computer, 'encrypted')
