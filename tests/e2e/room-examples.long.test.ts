@@ -219,6 +219,20 @@ test('buzzer example: a room stored by version 1 keeps its points', async () => 
   await expect.poll(() => listed(page, 'Points')).toEqual(['Ben: 2'])
 })
 
+test('buzzer example: a question that is typed and entered before the room has opened stays in its field', async () => {
+  const page = await open('Ada', 'about:blank')
+  const download = Promise.withResolvers<void>()
+  await page.route('**/room.js', (route) => download.promise.then(() => route.continue()))
+  await page.goto(`${(await environment.site()).url}examples/slow-buzzer.html`, { waitUntil: 'commit' })
+  await page.getByLabel('Question').fill('What floats?')
+  await page.keyboard.press('Enter')
+  download.resolve()
+  await reads(page, 'Ask a question to start.')
+  expect(await page.getByLabel('Question').inputValue()).toBe('What floats?')
+  await page.keyboard.press('Enter')
+  await page.getByRole('heading', { name: 'What floats?' }).waitFor()
+})
+
 /** Presses a button in late-buzzer.html. The returned function delivers its command, and awaits the result. */
 async function pressLate(page: Page, name: string): Promise<() => Promise<unknown>> {
   await page.evaluate('window.held = []')
