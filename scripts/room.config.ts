@@ -5,6 +5,7 @@ import { browserTargets } from '../shared/browsers.ts'
 import { compressed } from './compressed.ts'
 import { examples } from './examples.ts'
 import { simplePeer } from './simple-peer.ts'
+import { swcMinify } from './swc-minify.ts'
 import { withoutWebTransport } from './without-web-transport.ts'
 
 const at = (file: string): string => fileURLToPath(new URL(`../library/${file}`, import.meta.url))
@@ -38,7 +39,7 @@ export default defineConfig({
   root: 'library',
   base: './',
   publicDir: false,
-  plugins: [simplePeer(), withoutWebTransport(), examples(), compressed()],
+  plugins: [simplePeer(), withoutWebTransport(), swcMinify(), examples(), compressed()],
   define: { self: 'globalThis', ...Object.fromEntries(WEB_APIS.map((name) => [name, `globalThis.${name}`])) },
   worker: { format: 'es' },
   build: {

@@ -53,9 +53,9 @@ test('the front page opens when the cluster and list chunks fail to load, and cr
   await page.getByRole('alert').getByText('This part of the page could not be loaded').waitFor()
 })
 
-test('the front page loads less than 95 KiB, a list page less than 300 KiB, and its mesh less than 40 KiB', async () => {
+test('the front page loads less than 90 KiB, a list page less than 300 KiB, and its mesh less than 40 KiB', async () => {
   const dist = await builtPage()
-  expect(frontSize(dist)).toBeLessThan(95)
+  expect(frontSize(dist)).toBeLessThan(90)
   expect(pageSize(dist) - meshSize(dist)).toBeLessThan(300)
   expect(meshSize(dist)).toBeLessThan(40)
 })

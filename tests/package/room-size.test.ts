@@ -7,9 +7,9 @@ import { gzipSync } from 'node:zlib'
 import { expect, onTestFinished, test } from 'vitest'
 import { builtPage } from '../support/site.ts'
 
-test('room.js is a single file of at most 170 KiB gzipped', async () => {
+test('room.js is a single file of at most 165 KiB gzipped', async () => {
   const room = readFileSync(join(await builtPage(), 'room.js'))
-  expect(gzipSync(room, { level: 9 }).length).toBeLessThanOrEqual(170 * 1_024)
+  expect(gzipSync(room, { level: 9 }).length).toBeLessThanOrEqual(165 * 1_024)
   expect(room.toString()).not.toMatch(/\bimport\s*["'{*]|\bimport\(["'](?!data:)/)
 })
 
