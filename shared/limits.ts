@@ -1,7 +1,7 @@
 /**
  * The version of this build. It is sent to other tabs only so that users can compare versions; no logic depends on it.
  */
-export const BUILD = '1.2.0'
+export const BUILD = '2.0.0'
 
 /** Every limit and default in one table. Sizes in bytes, times in milliseconds, text in UTF-16 units. */
 export const LIMITS = {
