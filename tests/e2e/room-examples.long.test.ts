@@ -221,12 +221,13 @@ test('buzzer example: a room stored by version 1 keeps its points', async () => 
 
 test('buzzer example: a question that is typed and entered before the room has opened stays in its field', async () => {
   const page = await open('Ada', 'about:blank')
-  const download = Promise.withResolvers<void>()
-  await page.route('**/room.js', (route) => download.promise.then(() => route.continue()))
+  let release = () => {}
+  const released = new Promise<void>((resolve) => (release = resolve))
+  await page.route('**/room.js', (route) => released.then(() => route.continue()))
   await page.goto(`${(await environment.site()).url}examples/slow-buzzer.html`, { waitUntil: 'commit' })
   await page.getByLabel('Question').fill('What floats?')
   await page.keyboard.press('Enter')
-  download.resolve()
+  release()
   await reads(page, 'Ask a question to start.')
   expect(await page.getByLabel('Question').inputValue()).toBe('What floats?')
   await page.keyboard.press('Enter')
