@@ -38,13 +38,34 @@ async function freeze(scenario: Scenario, { page, context }: Tab) {
   return { front, resume }
 }
 
+/**
+ * Runs in the page, and breaks when it has no open transaction, which would block the database for other tabs (K5c).
+ * A write to all stores completes after every earlier transaction.
+ */
+const BREAK_BETWEEN_TRANSACTIONS = `indexedDB.open('flotilla').onsuccess = async ({ target: { result: database } }) => {
+  const { transaction } = IDBDatabase.prototype
+  let hasBegunAnother
+  IDBDatabase.prototype.transaction = function (...given) {
+    hasBegunAnother = true
+    return transaction.apply(this, given)
+  }
+  do {
+    hasBegunAnother = false
+    const barrier = transaction.call(database, database.objectStoreNames, 'readwrite')
+    barrier.objectStore('settings').count()
+    await new Promise((resolve) => (barrier.oncomplete = resolve))
+  } while (hasBegunAnother)
+  database.close()
+  debugger
+}`
+
 /** Stops a page without an event, as Safari does. Returns the function that lets it run again. */
 async function pause({ page, context }: Tab) {
   const session = await context.newCDPSession(page)
   await session.send('Debugger.enable')
   await Promise.all([
     new Promise((resolve) => session.once('Debugger.paused', resolve)),
-    session.send('Debugger.pause'),
+    session.send('Runtime.evaluate', { expression: BREAK_BETWEEN_TRANSACTIONS }),
   ])
   return () => session.detach()
 }
