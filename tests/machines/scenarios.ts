@@ -93,6 +93,20 @@ const delayed = (ms: number): MachineScenario =>
     for (const host of THREE) await network.delay(host, ms)
   })
 
+function lossy(percent: number): MachineScenario {
+  const { title, play } = slow(`a cluster agrees on edits and fails over with ${percent} % packet loss`, (network) =>
+    network.lose(percent),
+  )
+  return {
+    title,
+    play(scenario, network, site) {
+      // A tab whose WebSocket connects too late polls instead. A poll that arrives after its session has ended gets a 400.
+      scenario.allowErrors(/400 \(Bad Request\)/)
+      return play(scenario, network, site)
+    },
+  }
+}
+
 export const machineScenarios: readonly MachineScenario[] = [
   {
     title: 'N7: a leader and a follower that cannot reach each other are relayed by the third host',
@@ -238,6 +252,6 @@ export const machineScenarios: readonly MachineScenario[] = [
   },
   delayed(60),
   delayed(250),
-  slow('a cluster agrees on edits and fails over with 5 % packet loss', (network) => network.lose(5)),
-  slow('a cluster agrees on edits and fails over with 20 % packet loss', (network) => network.lose(20)),
+  lossy(5),
+  lossy(20),
 ]
