@@ -4,7 +4,7 @@ import { ON_DEMAND } from './service-worker.ts'
 
 /**
  * A Vite plugin that runs SWC's minifier before Vite's own. It inlines functions that have one caller, which makes the
- * gzipped scripts 1 to 2 % smaller. The native build of SWC would be faster, but fails without a private cache folder.
+ * gzipped scripts 1 to 2 % smaller. The native build of SWC would be faster, but unpacks itself into a cache folder.
  */
 export const swcMinify = (): Plugin => ({
   name: 'swc-minify',
