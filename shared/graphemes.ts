@@ -5,12 +5,16 @@
 /** Created lazily, because the browser has to load a library for it. Undefined until first use, null if unsupported. */
 let segmenter: Intl.Segmenter | null | undefined
 
+/** Each of these is a cluster of its own. They skip the segmenter, whose loading would delay the first keystroke. */
+const PRECOMPOSED_LATIN = /^[ -\u02ff]*$/
+
 /** For browsers without Intl.Segmenter: recognises flags, keycaps, and joined or marked characters. */
 const CHARACTER =
   /\r\n|\p{Regional_Indicator}{2}|\P{M}(?:[\p{M}\u200c\p{Emoji_Modifier}\u{e0020}-\u{e007f}]|\u200d\p{Extended_Pictographic}?)*|\p{M}/gsu
 
 /** Yields grapheme clusters lazily, so that reading only the start of a long text is fast. */
 export function* characters(text: string): Generator<string, void> {
+  if (PRECOMPOSED_LATIN.test(text)) return yield* text
   segmenter ??= 'Segmenter' in Intl ? new Intl.Segmenter(undefined, { granularity: 'grapheme' }) : null
   if (segmenter === null) for (const [character] of text.matchAll(CHARACTER)) yield character
   else for (const { segment } of segmenter.segment(text)) yield segment

@@ -30,3 +30,13 @@ describe.each([
     expect(charactersFrom(`ab${FAMILY}c`, 9)).toBe(2)
   })
 })
+
+test('precomposed Latin text is split as Intl.Segmenter splits it, without loading that', async () => {
+  const latin = String.fromCodePoint(...Array.from({ length: 0x300 - 0x20 }, (_, k) => 0x20 + k))
+  const expected = Array.from(new Intl.Segmenter().segment(latin), ({ segment }) => segment)
+  const { characters } = await load(true)
+  const Segmenter = vi.fn<() => void>()
+  vi.stubGlobal('Intl', { Segmenter })
+  expect([...characters(latin)]).toEqual(expected)
+  expect(Segmenter).not.toHaveBeenCalled()
+})
