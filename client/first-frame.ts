@@ -1,6 +1,6 @@
 /**
- * Shows a list's stored frame until the page has drawn the list (K70). `scripts/first-frame.ts` inlines this in
- * index.html, where it waits for no other file. Everything that it imports adds to that page's size.
+ * Shows a list's stored frame (K70), or else the logo, until the page is drawn. `scripts/first-frame.ts` inlines this
+ * in index.html, where it waits for no other file. Everything that it imports adds to that page's size.
  */
 import { LANGUAGE_KEY } from './i18n/browser-languages.ts'
 import { frameOf, placeKey, stampOf, storedFrames, type StoredFrame } from './storage/frames.ts'
@@ -11,10 +11,11 @@ import { lastShown, startsApp } from './tab/installed-app.ts'
 const [list, frame] = startsApp()
   ? (storedFrames().find(([, stored]) => stored?.room === lastShown()) ?? [])
   : (frameOf(location.hash.slice(1)) ?? [])
-if (list !== undefined && frame?.stamp === stampOf(read('localStorage', LANGUAGE_KEY) ?? 'browser')) {
-  const html = frame.screens[read('sessionStorage', placeKey(list)) ?? '']
-  if (html !== undefined) show(html, frame)
-}
+const fits = list !== undefined && frame?.stamp === stampOf(read('localStorage', LANGUAGE_KEY) ?? 'browser')
+const screen = fits ? frame.screens[read('sessionStorage', placeKey(list)) ?? ''] : undefined
+if (screen !== undefined) show(screen, frame!)
+// Behind a frame, the logo would only take processor time.
+else document.body.append(document.querySelector('template')!.content)
 
 function show(html: string, { css }: StoredFrame): void {
   const host = document.createElement('div')

@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import { build, type Plugin } from 'vite'
 import { browserTargets } from '../shared/browsers.ts'
 
-/** A Vite plugin that inlines `client/first-frame.ts` at the start of the body, before any stylesheet can block it. */
+/** A Vite plugin that inlines `client/first-frame.ts` after its template, before any stylesheet can block it. */
 export function firstFrame(): Plugin {
   return {
     name: 'first-frame',
@@ -11,7 +11,7 @@ export function firstFrame(): Plugin {
       order: 'post',
       async handler(html) {
         const code = await bundle(join(import.meta.dirname, '../client/first-frame.ts'))
-        return html.replace('<body>', () => `<body>\n    <script>${code.trim()}</script>`)
+        return html.replace('</template>', () => `</template>\n    <script>${code.trim()}</script>`)
       },
     },
   }
