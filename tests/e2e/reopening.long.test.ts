@@ -122,7 +122,7 @@ test('K70: a list that was left opens with a faded, inert frame that needs no ot
       done: window.frameRoot!.querySelectorAll('.row.done').length,
     })),
   ).toEqual({ isInert: true, opacity: '0.6', images: 0, done: 1 })
-  expect(await page.getByText('Groceries').or(page.locator('h1, [data-item]')).count()).toBe(0)
+  expect(await page.getByText('Groceries').or(page.locator('h1, [data-item], #opening')).count()).toBe(0)
   release('continue')
   await frameIn(page).waitFor({ state: 'detached' })
   await expect.poll(() => layoutOf(page, 'page')).toEqual(layout)
@@ -188,6 +188,56 @@ test('K70: a frame shows at the start of the installed app, but not in another l
   expect(await frameIn(failing).isVisible()).toBe(true)
   release('abort')
   await frameIn(failing).waitFor({ state: 'detached' })
+})
+
+test('K70: a frame is not printed, and is not shown by another build', async () => {
+  const { page, context } = await createList(3)
+  const link = page.url()
+  await untilFrameIsStored(page)
+
+  const printed = await context.newPage()
+  await stall(printed, () => printed.goto(link, { waitUntil: 'commit' }))
+  expect(await frameIn(printed).isVisible()).toBe(true)
+  await printed.emulateMedia({ media: 'print' })
+  expect(await frameIn(printed).isVisible()).toBe(false)
+
+  const html = await (await fetch(site.url)).text()
+  const body = html.replaceAll(/assets\/index-[\w-]+\.js/g, 'assets/index-another.js')
+  await context.route(site.url, (route) => route.fulfill({ contentType: 'text/html', body }))
+  expect(await showsFrame(context, link)).toBe(false)
+})
+
+test('K70: a guest stores no frame', async () => {
+  const { page } = await createList(3)
+  const context = await newContext()
+  await context.addInitScript(() => Reflect.deleteProperty(Navigator.prototype, 'locks'))
+  const guest = await context.newPage()
+  await guest.clock.install()
+  const requested: string[] = []
+  guest.on('request', (request) => requested.push(request.url()))
+  await guest.goto(page.url())
+  await guest.getByText('item 1', { exact: true }).waitFor()
+  await guest.clock.runFor(1_000)
+  // Requests are reported in order.
+  await guest.evaluate(() => fetch('./').then(() => {}))
+  expect(requested.filter((url) => url.includes('frame-capture'))).toEqual([])
+  expect(await hide(guest)).toEqual([])
+})
+
+test('a list opens with one screen of rows, and an item typed before the browser is idle is scrolled to', async () => {
+  const { page, context } = await createList(100)
+  await context.addInitScript(() => (window.requestIdleCallback = () => 0))
+  await page.getByLabel('Add an item', { exact: true }).blur()
+  await page.evaluate(() => scrollTo(0, 0))
+  await page.reload()
+  await page.waitForFunction(() => window.flotilla.status()?.role === 'leader')
+  await page.getByText('100 items', { exact: true }).waitFor()
+  expect(await page.locator('[data-item]').count()).toBeLessThan(30)
+
+  await page.getByLabel('Add an item', { exact: true }).fill('Milk')
+  await page.keyboard.press('Enter')
+  await expect.poll(async () => (await layoutOf(page, 'page')).at(-2)).toMatch(/^Milk /)
+  expect(await page.locator('[data-item]').count()).toBe(101)
 })
 
 test('K70: Replace link and Forget delete the frame', async () => {
