@@ -12,7 +12,7 @@ test.skipIf(findFirefox() === null)('Firefox paints the Arabic placeholder of th
   await page.goto(site.url)
   await page.locator('input').fill('رحلة')
   await page.keyboard.press('Enter')
-  const box = (await page.waitForSelector('.add [data-add][placeholder="إضافة عنصر"]'))!
+  const box = (await page.waitForSelector('.add textarea[placeholder="إضافة عنصر"]'))!
 
   // Only the placeholder can differ between the two pictures.
   await box.evaluate((field) => (field.style.cssText = 'caret-color: transparent; background: white'))
