@@ -5,7 +5,7 @@
 /** Created lazily, because the browser has to load a library for it. Undefined until first use, null if unsupported. */
 let segmenter: Intl.Segmenter | null | undefined
 
-/** Each of these is a cluster of its own. They skip the segmenter, whose loading would delay the first keystroke. */
+/** Each of these is one grapheme cluster. They skip the segmenter, whose loading would delay the first keystroke. */
 const PRECOMPOSED_LATIN = /^[ -\u02ff]*$/
 
 /** For browsers without Intl.Segmenter: recognises flags, keycaps, and joined or marked characters. */
