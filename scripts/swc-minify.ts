@@ -11,6 +11,7 @@ export const swcMinify = (): Plugin => ({
   apply: 'build',
   renderChunk(code, { fileName }, { sourcemap }) {
     if (ON_DEMAND.test(fileName)) return null
-    return minifySync(code, { module: true, ecma: 2022, sourceMap: sourcemap !== false })
+    // Inlining enables more inlining. Passes beyond the fourth save only a few bytes.
+    return minifySync(code, { module: true, ecma: 2022, compress: { passes: 4 }, sourceMap: sourcemap !== false })
   },
 })
