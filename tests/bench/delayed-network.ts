@@ -80,9 +80,11 @@ export class DelayedNetwork {
       const sentAt = Math.max(performance.now(), this.#idleAt[direction]) + (8 * size) / this.bandwidth
       this.#idleAt[direction] = sentAt
       const dueAt = Math.max(sentAt, connectedAt) + this.roundTrip / 2
-      queue = queue
-        .then(() => (dueAt > performance.now() ? sleep(Math.ceil(dueAt - performance.now())) : undefined))
-        .then(deliver)
+      queue = queue.then(async () => {
+        const remaining = dueAt - performance.now()
+        if (remaining > 0) await sleep(Math.ceil(remaining))
+        deliver()
+      })
     }
     this.#sockets.add(from.setNoDelay())
     from.on('data', (bytes: Buffer) => {
