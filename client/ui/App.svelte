@@ -3,7 +3,7 @@
   import type { Component } from 'svelte'
   import './flotilla.css'
   import { leaveToInputMethod } from './rows/composition.ts'
-  import { releaseDrafts } from './list/drafts.svelte.ts'
+  import { releaseDrafts } from './list/stored-drafts.ts'
   import Front from './front/Front.svelte'
   import Lazy from './components/Lazy.svelte'
   import type { LazyParts, ListProps } from './components/lazy-parts.ts'

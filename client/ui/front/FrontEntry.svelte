@@ -4,9 +4,8 @@
   import Icon from '../components/Icon.svelte'
   import UserText from '../components/UserText.svelte'
   import type { ListSummary } from '../../view.ts'
-  import { summaryTexts } from '../messages/front.ts'
+  import { actionsLabel, summaryTexts } from '../messages/front.ts'
   import { IMPORT_EXPORT } from '../messages/import-export.ts'
-  import { ITEM } from '../messages/items.ts'
 
   let { list, onmenu }: { list: ListSummary; onmenu: (opener: HTMLElement) => void } = $props()
 
@@ -36,7 +35,7 @@
     type="button"
     class="button square"
     translate="no"
-    aria-label={ITEM.actions(name)}
+    aria-label={actionsLabel(name)}
     aria-haspopup="menu"
     onclick={(event) => onmenu(event.currentTarget)}
   >

@@ -2,7 +2,8 @@
   /** The import dialogs' paste field and file picker. Shows the chosen files, and why any of them cannot be read. */
   import Icon from '../components/Icon.svelte'
   import type { Unread } from '../../import/types.ts'
-  import { IMPORT_EXPORT, importFailureText } from '../messages/import-export.ts'
+  import { IMPORT_EXPORT } from '../messages/import-export.ts'
+  import { importFailureText } from '../messages/import-preview.ts'
   import EncodingPicker from './EncodingPicker.svelte'
   import type { Sources } from './sources.svelte.ts'
   import { pasteWithTicks } from './paste-with-ticks.ts'

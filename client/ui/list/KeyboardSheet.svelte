@@ -4,7 +4,8 @@
   import { settings } from '../settings.svelte.ts'
   import Sheet from '../components/Sheet.svelte'
   import { GENERAL } from '../messages/general.ts'
-  import { keyLabel, shortcutGroups } from '../messages/keys.ts'
+  import { keyLabel } from '../messages/keys.ts'
+  import { shortcutGroups } from '../messages/shortcuts.ts'
 
   let { onclose }: { onclose: () => void } = $props()
 </script>

@@ -6,22 +6,8 @@
 import type { Editing } from '../rows/editing.ts'
 import { openBroadcast } from '../../storage/open-broadcast.ts'
 import { keysOf, read, write } from '../../storage/web-storage.ts'
-
-interface StoredDraft {
-  /** Id of the tab that owns the draft. It survives reloads. */
-  readonly by: string
-  /** The text in the add box. */
-  readonly box: string
-  /** The name of the list, while it is being edited. */
-  readonly name: string | null
-  /** The name from which that edit began. */
-  readonly nameWas?: string | null
-  readonly row: Editing | null
-  /** Set on `pagehide`: the page has definitely closed. */
-  readonly isLeft?: true
-  /** Only in sessionStorage: localStorage was full, so its copy is outdated or missing. */
-  readonly isUnshared?: true
-}
+import { emptyDraft, parseDraft, SESSION_PREFIX, share, SHARED_PREFIX, sharedKey } from './stored-drafts.ts'
+import type { StoredDraft } from './stored-drafts.ts'
 
 /**
  * Ownership check between tabs: `ask` queries whether an open tab has this draft id, and that tab replies with `mine`.
@@ -29,10 +15,6 @@ interface StoredDraft {
 type DraftMessage = { readonly ask: string } | { readonly mine: string }
 
 const CHANNEL = 'flotilla-drafts'
-/** Prefix of the sessionStorage key, followed by the list. */
-const SESSION_PREFIX = 'flotilla-typed:'
-/** Prefix of the localStorage key, followed by the list and the draft id. Another tab may adopt this copy. */
-const SHARED_PREFIX = 'flotilla-left:'
 
 export class Drafts {
   readonly #list: string
@@ -143,23 +125,6 @@ export class Drafts {
   }
 }
 
-/** Call on `pagehide`. Marks all of this tab's drafts as free for the next tab that opens their list. */
-export function releaseDrafts(): void {
-  for (const key of keysOf('sessionStorage', SESSION_PREFIX)) {
-    const typed = parseDraft(read('sessionStorage', key))
-    if (typed === null) continue
-    const { isUnshared: _, ...draft } = typed
-    const stored = JSON.stringify({ ...draft, isLeft: true })
-    if (share(sharedKey(key.slice(SESSION_PREFIX.length), typed), stored)) write('sessionStorage', key, stored)
-  }
-}
-
-/** Writes to localStorage. Returns false if it is full or blocked. */
-function share(key: string, stored: string | null): boolean {
-  write('localStorage', key, stored)
-  return read('localStorage', key) === stored
-}
-
 /** Makes the browser ask the user if a draft of any list would be lost with this tab. */
 function confirmIfUnshared(event: BeforeUnloadEvent): void {
   const drafts = keysOf('sessionStorage', SESSION_PREFIX).map((key) => parseDraft(read('sessionStorage', key)))
@@ -192,18 +157,4 @@ function adopt(list: string): StoredDraft | null {
   return { ...own, by: emptyDraft().by, row: own.row?.what === 'item' ? null : own.row }
 }
 
-const sharedKey = (list: string, { by }: StoredDraft): string => `${SHARED_PREFIX}${list}:${by}`
-
 const contentKey = ({ box, name, row }: StoredDraft): string => JSON.stringify([box, name, row?.text ?? null])
-
-function emptyDraft(): StoredDraft {
-  return { by: crypto.getRandomValues(new Uint32Array(3)).join('.'), box: '', name: null, row: null }
-}
-
-function parseDraft(stored: string | null): StoredDraft | null {
-  try {
-    return stored === null ? null : { ...emptyDraft(), ...(JSON.parse(stored) as Partial<StoredDraft>) }
-  } catch {
-    return null
-  }
-}

@@ -8,6 +8,7 @@ const PROBLEMS = textsOf('problems')
 const FRONT = textsOf('front')
 export const MOVE = textsOf('move')
 const IMPORT_EXPORT = textsOf('importExport')
+const ITEM = textsOf('items')
 const TOASTS = textsOf('toasts')
 const REPLACE_LINK = textsOf('replaceLink')
 const SERVER = textsOf('server')
@@ -73,4 +74,9 @@ function holdersText(list: ListSummary): string {
 
 export function reminder(link: string): string {
   return FRONT.reminder(link)
+}
+
+/** The label of the button that opens a list's menu. */
+export function actionsLabel(list: string): string {
+  return ITEM.actions(list)
 }
