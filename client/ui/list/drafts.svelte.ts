@@ -6,7 +6,7 @@
 import type { Editing } from '../rows/editing.ts'
 import { openBroadcast } from '../../storage/open-broadcast.ts'
 import { keysOf, read, write } from '../../storage/web-storage.ts'
-import { emptyDraft, parseDraft, SESSION_PREFIX, share, SHARED_PREFIX, sharedKey } from './stored-drafts.ts'
+import { emptyDraft, parseDraft, SESSION_PREFIX, SHARED_PREFIX, sharedKey, writeShared } from './stored-drafts.ts'
 import type { StoredDraft } from './stored-drafts.ts'
 
 /**
@@ -93,7 +93,7 @@ export class Drafts {
 
   #store(): void {
     const typed = this.#isEmpty ? null : JSON.stringify(this.#typed)
-    const isShared = share(sharedKey(this.#list, this.#typed), typed)
+    const isShared = writeShared(sharedKey(this.#list, this.#typed), typed)
     const own = isShared ? typed : JSON.stringify({ ...this.#typed, isUnshared: true })
     write('sessionStorage', SESSION_PREFIX + this.#list, own)
     // Added only when needed, because this listener keeps a page out of Firefox's back/forward cache.

@@ -30,12 +30,12 @@ export function releaseDrafts(): void {
     if (typed === null) continue
     const { isUnshared: _, ...draft } = typed
     const stored = JSON.stringify({ ...draft, isLeft: true })
-    if (share(sharedKey(key.slice(SESSION_PREFIX.length), typed), stored)) write('sessionStorage', key, stored)
+    if (writeShared(sharedKey(key.slice(SESSION_PREFIX.length), typed), stored)) write('sessionStorage', key, stored)
   }
 }
 
 /** Writes to localStorage. Returns false if it is full or blocked. */
-export function share(key: string, stored: string | null): boolean {
+export function writeShared(key: string, stored: string | null): boolean {
   write('localStorage', key, stored)
   return read('localStorage', key) === stored
 }
