@@ -36,7 +36,7 @@ const ONE_PASSED = { passed: 1, failed: 0, skipped: 0 }
 const ONE_FAILED = { passed: 0, failed: 1, skipped: 0 }
 
 const cli = readOptions()
-/** Printed together at the end. */
+/** Each is a title and, on further lines, details. */
 const failures = []
 const missingPrograms = []
 const durations = []
@@ -115,10 +115,12 @@ function plan(env) {
 async function runStages(stages) {
   let sum = NOTHING
   for (const [name, stage] of stages) {
-    const startedAt = performance.now()
+    const [startedAt, failedBefore] = [performance.now(), failures.length]
     console.log(`${name} ...`)
     const counts = await stage()
     console.log(`  ${closingLine(counts)} (${((performance.now() - startedAt) / 1_000).toFixed(1)} s)`)
+    // Printed at once, because a run that CI stops at its time limit never reaches the report.
+    for (const failure of worthShowing(failures.slice(failedBefore))) console.log(`\nFAILED: ${failure}\n`)
     sum = add(sum, counts)
     if (cli.bail && counts.failed > 0) break
   }
@@ -185,8 +187,7 @@ function report({ skipped }, { wall, processor }) {
   appendFileSync(LOG, `\n${allDurations(durations)}\n`)
   const warning = cli.depth === 'quick' ? overBudget(processor) : null
   if ((cli.depth !== 'quick' || warning !== null) && durations.length > 0) console.log(`\n${slowestFiles(durations)}`)
-  // Every test that needs a browser fails without one. The note says so once, so that other failures stay visible.
-  for (const failure of failures) if (!lacksChromium(failure)) console.log(`\nFAILED: ${failure}`)
+  for (const failure of worthShowing(failures)) console.log(`\nFAILED: ${failure.split('\n')[0]}`)
   if (failures.length > 0) console.log(`\nThe full output is in ${LOG}.`)
   const notes = notesOnPrograms({ missing: missingPrograms, failures, skipped })
   for (const note of warning === null ? notes : [...notes, warning]) console.log(`\n${note}`)
@@ -197,6 +198,11 @@ function report({ skipped }, { wall, processor }) {
   }
   const which = cli.isChosen ? 'the chosen files' : scopes[cli.depth]
   console.log(`\n${(wall / 60).toFixed(1)} minutes and ${processor.toFixed(0)} s of processor time for ${which}`)
+}
+
+/** Every test that needs a browser fails without one. A note says so once, so that other failures stay visible. */
+function worthShowing(some) {
+  return some.filter((failure) => !lacksChromium(failure))
 }
 
 function finish(total) {
