@@ -119,8 +119,8 @@ async function runStages(stages) {
     console.log(`${name} ...`)
     const counts = await stage()
     console.log(`  ${closingLine(counts)} (${((performance.now() - startedAt) / 1_000).toFixed(1)} s)`)
-    // Printed at once, because a run that CI stops at its time limit never reaches the report.
-    for (const failure of worthShowing(failures.slice(failedBefore))) console.log(`\nFAILED: ${failure}\n`)
+    // Printed now, because a run that CI stops at its time limit never reaches the report.
+    for (const failure of exceptMissingChromium(failures.slice(failedBefore))) console.log(`\nFAILED: ${failure}\n`)
     sum = add(sum, counts)
     if (cli.bail && counts.failed > 0) break
   }
@@ -187,7 +187,7 @@ function report({ skipped }, { wall, processor }) {
   appendFileSync(LOG, `\n${allDurations(durations)}\n`)
   const warning = cli.depth === 'quick' ? overBudget(processor) : null
   if ((cli.depth !== 'quick' || warning !== null) && durations.length > 0) console.log(`\n${slowestFiles(durations)}`)
-  for (const failure of worthShowing(failures)) console.log(`\nFAILED: ${failure.split('\n')[0]}`)
+  for (const failure of exceptMissingChromium(failures)) console.log(`\nFAILED: ${failure.split('\n')[0]}`)
   if (failures.length > 0) console.log(`\nThe full output is in ${LOG}.`)
   const notes = notesOnPrograms({ missing: missingPrograms, failures, skipped })
   for (const note of warning === null ? notes : [...notes, warning]) console.log(`\n${note}`)
@@ -201,8 +201,8 @@ function report({ skipped }, { wall, processor }) {
 }
 
 /** Every test that needs a browser fails without one. A note says so once, so that other failures stay visible. */
-function worthShowing(some) {
-  return some.filter((failure) => !lacksChromium(failure))
+function exceptMissingChromium(reported) {
+  return reported.filter((failure) => !lacksChromium(failure))
 }
 
 function finish(total) {
