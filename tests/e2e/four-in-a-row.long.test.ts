@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import type { Page } from 'playwright-core'
-import { afterAll, afterEach, beforeEach, expect, test } from 'vitest'
+import { afterEach, beforeEach, expect, test } from 'vitest'
 import { qrCode } from '../../client/ui/list/qr-code.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
 import { blockSignaling } from '../support/block-signaling.ts'
@@ -19,28 +19,26 @@ const BLOCK_LOCAL_STORAGE = `Object.defineProperty(window, 'localStorage', {
   get() { throw new DOMException('Access is denied for this document.', 'SecurityError') },
 })`
 
-const environment = new TestEnvironment()
-const pages: Page[] = []
 const errors: string[] = []
 let folder: string
-/** Each test has its own port, and so its own storage in every browser. */
 let server: SiteProcess
+/** New for each test: a server can get an earlier test's port, whose games a shared browser would list. */
+let environment: TestEnvironment
 beforeEach(async () => {
+  environment = new TestEnvironment()
   folder = mkdtempSync(join(tmpdir(), 'four-'))
   server = await serveSiteProcess({ KEEP: join(folder, 'lists') })
 })
 afterEach(async () => {
-  await Promise.all(pages.splice(0).map((page) => page.close()))
+  await environment.close()
   await server.close()
   rmSync(folder, { recursive: true })
   expect(errors.splice(0)).toEqual([])
 })
-afterAll(() => environment.close())
 
 /** Opens a link in the browser with this name. */
 async function open(browser: string, link: string): Promise<Page> {
   const page = await (await environment.machine(browser)).context.newPage()
-  pages.push(page)
   page.on('pageerror', (error) => errors.push(String(error)))
   await page.goto(link)
   return page
